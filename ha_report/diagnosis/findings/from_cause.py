@@ -269,6 +269,8 @@ def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
         return "systemd"  # the executor gives the state of a unit as its reason
     if line.origin is MessageOrigin.AGENT and trouble.has_agent_of("systemd"):
         return "Pacemaker"  # a unit has no agent: its exit reasons come from the executor
+    if line.words.startswith("Unable to execute fence_"):
+        return "Pacemaker"  # the agent never ran
     if line.origin is MessageOrigin.AGENT:
         return _agent_name(trouble)
     return PurePosixPath(line.speaker).name or None

@@ -8,10 +8,13 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import install_package, repairs
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.step import Step
 
 _FOLDER = "/usr/lib/ocf/resource.d/heartbeat"
+_FOLDER_OF_FENCE_AGENTS = "/usr/sbin"
+_FENCE_AGENT_REFUSED = lazy_compile(r"Unable to execute fence_\w+: Permission denied")
 _NO_LIBRARY = lazy_compile(
     r"(/usr/lib/ocf/lib/heartbeat/[\w.-]+): (?:No such file|not found)|find command: (/usr/lib\w*/heartbeat/\w+)"
 )
@@ -23,24 +26,36 @@ _ANY_EXECUTE = 0o111
 def agent_file_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the file that keeps the agent from running at all."""
     data, node, trouble = inquiry.data, inquiry.node, inquiry.trouble
+    if was_fence_agent_refused(trouble):
+        title = Phrase("the fence agent {program} cannot be executed", program=trouble.agent_type)
+        yield from _mode_faults(inquiry, f"{_FOLDER_OF_FENCE_AGENTS}/{trouble.agent_type}", title)
     if not trouble.has_agent_of("ocf:heartbeat"):
         return
     path = f"{_FOLDER}/{trouble.agent_type}"
-    status = inquiry.status(path) if trouble.rc == OcfRc.INSUFFICIENT_PRIV else None
-    if status and status.mode is not None and not status.mode & _ANY_EXECUTE:
-        words = {"path": path, "node": node, "mode": f"{status.mode:04o}"}
-        fact = inquiry.fact(Phrase("{path} has the mode {mode} on {node}.", **words), status.source)
-        fix = Step.run(
-            Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.fill(mode="755", path=path)
-        )
-        title = Phrase("the agent {agent} cannot be executed", agent=trouble.agent)
-        yield Fault(CERTAIN, path, title, (fact,), inquiry.on_node(fix))
+    if trouble.rc == OcfRc.INSUFFICIENT_PRIV:
+        yield from _mode_faults(inquiry, path, Phrase("the agent {agent} cannot be executed", agent=trouble.agent))
     agent = agent_on(data, node, trouble.agent) if trouble.rc == OcfRc.NOT_INSTALLED else None
     libraries = (_NO_LIBRARY.search(message.words) for message in inquiry.messages if node == trouble.node)
     if library := next(filter(None, libraries), None):
         yield from _damaged_package(inquiry, library[1] or library[2])
     elif agent and not agent.installed and trouble.agent_type in _IN_EVERY_BUILD:
         yield from _damaged_package(inquiry, path)
+
+
+def was_fence_agent_refused(trouble: Trouble) -> bool:
+    """Say whether the fencer was denied the execution of a device's agent."""
+    return any(_FENCE_AGENT_REFUSED.search(line.text) for line in trouble.reports)
+
+
+def _mode_faults(inquiry: Inquiry, path: str, title: str) -> Iterator[Fault]:
+    status = inquiry.status(path)
+    if status and status.mode is not None and not status.mode & _ANY_EXECUTE:
+        words = {"path": path, "node": inquiry.node, "mode": f"{status.mode:04o}"}
+        fact = inquiry.fact(Phrase("{path} has the mode {mode} on {node}.", **words), status.source)
+        fix = Step.run(
+            Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.fill(mode="755", path=path)
+        )
+        yield Fault(CERTAIN, path, title, (fact,), inquiry.on_node(fix))
 
 
 def _damaged_package(inquiry: Inquiry, path: str) -> Iterator[Fault]:

@@ -31,7 +31,7 @@ from ha_report.diagnosis.symptom_match import classify_message, error_class_symp
 from ha_report.evidence.activities import Activity, activity_of_change, edits_accounts, is_file_change, was_running
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.peoples_commands import commands_before, is_by_person, is_site_script
-from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
@@ -68,6 +68,9 @@ class _Search(NamedTuple):
 def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger]]:
     """Yield the setting that a failed operation followed, or what touched the object of its cause or stopped its service."""
     trouble, cause = decision.trouble, decision.cause
+    if trouble.kind is TroubleKind.FENCING and trouble.failure is None:
+        yield _change_before_fencing(data, decision)
+        return
     suspects = suspected_changes(data, decision)
     if suspects and suspects.is_tied:
         yield [_setting_trigger(suspects, trouble)]
@@ -80,6 +83,21 @@ def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger
         yield [_setting_trigger(suspects, trouble)]
     if trouble.failure and (cause.open_question or not cause.basis.names_cause):
         yield _script_naming_service(data, trouble)
+
+
+def _change_before_fencing(data: ClusterData, decision: Decision) -> list[Trigger]:
+    """Return the one activity that changed the file which kept a fencing from running, however long before."""
+    trouble, culprit = decision.trouble, (decision.fact or decision.cause).culprit
+    if trouble.node is None or not culprit:
+        return []
+    status = status_of(data, trouble.node, culprit)
+    if status is None or status.changed_us is None:
+        return []
+    activities = [*evidence_on(data, trouble).activities_since(status.changed_us - CAUSE_TO_EFFECT)]
+    search = _Search(data, trouble, trouble.node, activities, Message(""), subjects=[culprit], symptom=None)
+    found = [*_find_mentions_of_subject(search)] or _find_edits_of_subject(search)
+    triggers = {trigger.activity.name: trigger for trigger in found}
+    return [*triggers.values()] if len(triggers) == 1 else []
 
 
 def _script_naming_service(data: ClusterData, trouble: Trouble) -> list[Trigger]:

@@ -17,18 +17,22 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     allow_more_time,
+    clean_up_step,
     confirm_off,
     fence_again,
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online, timeout_parameter
 from ha_report.diagnosis.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import trigger_parts
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, state_headline
 from ha_report.diagnosis.findings.from_cause import decided_finding, decision_on, worded
-from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_failures import cleanup_commands, merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import cause_clause
+from ha_report.diagnosis.probes.agent_files import was_fence_agent_refused
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import (
     DeviceAttempt,
@@ -199,7 +203,7 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], fa
         evidence=(*merge_evidence(finding.evidence, quotes(data, sources)), *merge_evidence(broken)),
         steps=(
             *finding.steps,
-            *(step for step in _steps_after_repair(data, fencing, failed) if step not in finding.steps),
+            *(step for step in _steps_after_repair(data, attempts, failed) if step not in finding.steps),
         ),
         claim=finding.claim._replace(
             failures=failure_ids(data, _device_failures(data, attempts)), over_us=fencing_wait_end_us(data, fencing)
@@ -253,6 +257,8 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) 
     frame = device_frame(data, trouble, title_for, after)._replace(heading=heading)
     decision = decision_on(data, trouble, draft, *filter(None, (disabled, offer)))
     device_finding = worded(data, draft, decision, frame)
+    changes = [*trigger_parts(data, trigger, trouble) for trigger in triggers_of(data, decision)]
+    device_finding = device_finding.reworded(parts=(*device_finding.wording.parts, *changes))
     return cause_clause(decision, frame), device_finding._replace(steps=tuple(dict.fromkeys(device_finding.steps)))
 
 
@@ -363,7 +369,12 @@ def _longer_timeout_steps(data: ClusterData, attempt: DeviceAttempt) -> Iterator
         yield Step.run(sentence, *allow_more_time(data, attempt.device, parameter, "120s", waited))
 
 
-def _steps_after_repair(data: ClusterData, fencing: Fencing, failed: Fact) -> Iterator[Step]:
+def _steps_after_repair(data: ClusterData, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Step]:
+    fencing = attempts[0].fencing
+    # Such a device is sound, and works again as soon as its agent can run.
+    of_sound_devices = [*attempt.failures for attempt in attempts if was_fence_agent_refused(attempt.trouble)]
+    if failed.lasts and (clean_ups := cleanup_commands(data, of_sound_devices)):
+        yield clean_up_step(*clean_ups)
     if _is_unresolved(fencing) and broken_handler_events(data):
         yield from steps_to_repair_handler()
     if failed.lasts and (choices := (*fence_again(data, fencing.node), *confirm_off(data, fencing.node))):
