@@ -43,6 +43,7 @@ from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
+from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
 from ha_report.history.statuses import ClusterStatus, statuses
 
@@ -290,7 +291,7 @@ def _has_quorum(data: ClusterData) -> bool | None:
     if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values
     if all(snapshot.cluster.quorum is None for snapshot in data.snapshots):
-        if _has_started_without_quorum(data):
+        if _has_started_without_quorum(data) or _waits_for_stopped_nodes(data):
             return False
         if data.cluster.quorum is False and _has_booted_since_quorum_report(data):
             return None
@@ -318,6 +319,21 @@ def _has_started_without_quorum(data: ClusterData) -> bool:
     [node], time_us = coverage_of(data).nodes, blocked[-1].time_us
     has_stopped = logged_by(data, node, time_us, END_OF_TIME, "stack-stopped", "stack-started")
     return alone_until_us(data, node, time_us) == END_OF_TIME and not has_stopped
+
+
+@per_cluster
+def _waits_for_stopped_nodes(data: ClusterData) -> bool:
+    """Say whether a node that has no DC yet waits for all members, while the cluster is stopped on all other nodes.
+
+    Until a DC is elected, a status says nothing about quorum.
+    """
+    waits = timed_events_of(data, "quorum-waiting")
+    if not waits or not has_unjoined_view(data):
+        return False
+    node, time_us = str(waits[-1].writer), waits[-1].time_us
+    listed = {row.name for snapshot in data.snapshots for row in snapshot.unjoined_nodes}
+    stopped = {file.node for file in data.current_inputs if file.marks_stopped_cluster}
+    return listed - stopped == {node} and alone_until_us(data, node, time_us) == END_OF_TIME
 
 
 def _is_pasted_below_logs(data: ClusterData) -> bool:
