@@ -53,7 +53,12 @@ class DaemonProblem(NamedTuple):
     names: Mapping[str, str]  # values in the message
     events: tuple[Event, ...]  # in order of time, each report once
     restarted: TimedEvent | None  # the next successful start of the cluster on that node
-    consequences: tuple[Event, ...] = ()  # reports of problems that followed from it
+    effects: tuple[DaemonProblem, ...] = ()  # the problems that followed from it
+
+    @property
+    def consequences(self) -> tuple[Event, ...]:
+        """Return the first report of each of its effects."""
+        return tuple(effect.events[0] for effect in self.effects)
 
     @property
     def first_us(self) -> int | None:
@@ -267,9 +272,8 @@ def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
 def _with_consequences(
     problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
 ) -> DaemonProblem:
-    """Add the first report of each problem that this one explains.  `causes` is keyed by the `id()` of a problem."""
-    consequences = [other.events[0] for other in problems if problem in causes[id(other)]]
-    return problem._replace(consequences=tuple(consequences))
+    """Add the problems that this one explains.  `causes` is keyed by the `id()` of a problem."""
+    return problem._replace(effects=tuple(other for other in problems if problem in causes[id(other)]))
 
 
 @cached_by_site(256)

@@ -30,6 +30,7 @@ from ha_report.diagnosis.findings.trouble_context import (
 )
 from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems, later_connection
 from ha_report.diagnosis.messages.deciding_line import concurrent_error
+from ha_report.diagnosis.messages.disabled_cib_writes import disabled_writes_after, disabling_lines
 from ha_report.diagnosis.messages.pasted_lines import named_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
 from ha_report.diagnosis.rule_definition import rule
@@ -79,8 +80,23 @@ def daemon_error(data: ClusterData) -> Iterator[Finding]:
             details = Phrase("The cluster connected later, so the command can be run again.")
             finding = _finding(data, problem, FindingFrame(), connection.time_us, details=details)
             yield finding._replace(evidence=(*finding.evidence, *quotes(data, [connection])), steps=())
+        elif disabled := disabled_writes_after(problem):
+            yield _disabled_writes_finding(data, problem, disabled)
         else:
             yield _without_spent_repair(data, problem, _finding_by_membership(data, problem))
+
+
+def _disabled_writes_finding(data: ClusterData, problem: DaemonProblem, disabled: DaemonProblem) -> Finding:
+    title = Phrase(
+        "The disk on {node|this node} ran full, and Pacemaker stopped saving the cluster's configuration there",
+        node=problem.node,
+    )
+    details = Phrase(
+        "After one failed write, Pacemaker saves no further changes until it is restarted, even if there is space again."
+    )
+    finding = _finding(data, problem, FindingFrame(lambda _clause: title), details=details)
+    proof = (*finding.evidence, *quotes(data, disabling_lines(disabled)[:1]))
+    return finding._replace(evidence=tuple(dict.fromkeys(proof)))
 
 
 def _without_spent_repair(data: ClusterData, problem: DaemonProblem, finding: Finding) -> Finding:

@@ -11,10 +11,12 @@ from ha_report.cluster.model.configuration import FileSystem
 from ha_report.cluster.nodes.node_lookups import mount_of
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import status_check, system
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.no_space import no_space_cause, no_space_title
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
+from ha_report.diagnosis.messages.disabled_cib_writes import needs_restart_to_save
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.nodes.full_file_systems import full_file_systems, writable_devices
@@ -64,7 +66,24 @@ def file_system_full(data: ClusterData, findings: Sequence[Finding]) -> Iterator
             if cited.isdisjoint(full[mount].source for mount in mounts):
                 disk, claim = full[mounts[0]], Claim(at_end=StateAtEnd(is_live_warning=True))
                 draft = Finding(severity="warning", evidence=quotes(data, [disk.source]), claim=claim)
-                yield decided_finding(data, trouble_of_state(node=node), draft, no_space_cause(data, node, disk))
+                yield decided_finding(data, trouble_of_state(node=node), draft, _full_disk_cause(data, node, disk))
+
+
+def _full_disk_cause(data: ClusterData, node: str, disk: FileSystem) -> Cause:
+    """Return the cause for `disk`.  Free space is not enough if Pacemaker has given up writing the CIB to it."""
+    cause = no_space_cause(data, node, disk)
+    may_hold_cib = any(PurePosixPath(folder).is_relative_to(disk.mount) for folder in _CIB_FOLDERS)
+    if may_hold_cib and not _is_apart_from_cib(data, node, disk) and needs_restart_to_save(data, node):
+        return cause._replace(fix=(*cause.fix, _restart_step(node)))
+    return cause
+
+
+def _restart_step(node: str | None) -> Step:
+    sentence = Phrase(
+        "Once you have freed space, restart Pacemaker on {node|the node} at a quiet time; until then it saves nothing.",
+        node=node,
+    )
+    return Step(sentence)
 
 
 def _is_written_by_cluster(mount: str) -> bool:
@@ -91,13 +110,7 @@ def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Find
                 ),
                 system.LARGEST_FILES,
             ),
-            Step(
-                Phrase(
-                    "Once you have freed space, restart Pacemaker on {node|the node} at a quiet time; until then it"
-                    " saves nothing.",
-                    node=node,
-                )
-            ),
+            _restart_step(node),
         ),
         checks=(
             Step.run(Phrase("{mount} must show less than 100 %:", mount=disk.mount), system.FREE_SPACE),
