@@ -30,6 +30,7 @@ from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount
 from ha_report.incidents.chain.build_chain import chain_of
 from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
+from ha_report.incidents.claim_subjects import is_pause_without_effect
 from ha_report.incidents.course import course_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -114,7 +115,7 @@ def plan_request(data: ClusterData, choice: Choice, causes: Causes, findings: Se
     return PlanRequest(
         data=data,
         account=account_of(data, incident, subject.findings, course_of(data, incident)) if incident else None,
-        own=_findings_with_steps(causes, subject),
+        own=_findings_with_steps(data, causes, subject),
         others=causes.other_troubles,
         findings=[each for each in findings if each.is_current or each.number in own_numbers],
         only=subject.down_resources if choice.is_chosen else None,
@@ -171,7 +172,7 @@ def _data_warnings(data: ClusterData, causes: Causes, warnings: Sequence[DataWar
     return *double_promotion_warnings(data), *texts
 
 
-def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
+def _findings_with_steps(data: ClusterData, causes: Causes, subject: Subject) -> list[Finding]:
     """Return the findings whose steps make the plan, the fault first.
 
     A finding that is listed twice keeps its first position.
@@ -184,7 +185,10 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
         if related.finding.number not in causes.survived:
             findings.append(related.finding)
     # A headline on a loss of data is first added here, so that it comes after the related troubles.
-    findings += [causes.headline.finding, *explanatory_findings(subject.findings)]
+    findings.append(causes.headline.finding)
+    for finding in explanatory_findings(subject.findings):
+        if not is_pause_without_effect(data, finding, subject.findings):
+            findings.append(finding)
     by_number = {finding.number: finding for finding in findings if finding}
     return list(by_number.values())
 

@@ -75,6 +75,14 @@ def _is_node_loss(fact: Fact) -> bool:
     return fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED, FactKind.SPLIT)
 
 
+def is_pause_without_effect(data: ClusterData, finding: Finding, findings: Iterable[Finding]) -> bool:
+    """Say whether `finding` only reports that a node froze, and none of `findings` is put down to that."""
+    stated = [fact_with_id(data, fact_id) for fact_id in (*finding.claim.facts, *finding.claim.stated)]
+    if finding.severity == "error" or {fact.kind for fact in stated} != {FactKind.STALLED}:
+        return False
+    return all(other.links.caused_by != finding.number for other in findings)
+
+
 def explained_failures(data: ClusterData, finding: Finding) -> list[Failure]:
     """Return the failures that `finding` explains, in order; none unless the finding's severity is "error"."""
     if finding.severity != "error":
