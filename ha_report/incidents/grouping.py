@@ -29,6 +29,7 @@ _JOINING_RULES: dict[str, Callable[[ClusterData, Sequence[TroublePiece]], Iterat
     "one transition acted on both": joint_stops.links_by_transition,
     "one node stopped them in a row": joint_stops.links_by_sequence,
     "corosync was stopped under Pacemaker": links_by_absence,
+    "the nodes came back apart": joining.links_by_separate_start,
     "they failed together on one node": joining.links_by_common_failure,
     "one command touched both": joining.links_by_command,
     "the cluster had not settled between them": joining.links_by_time,

@@ -139,6 +139,32 @@ def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
     return None
 
 
+def links_by_separate_start(_data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link the lasting outages that began with a node's restart to a split in which the nodes may have come back.
+
+    No log has the beginning of such a split, as the nodes never met.  It is why nothing starts if no side has quorum.
+    """
+    troubles = {piece.trouble.id for piece in pieces if piece.trouble}
+    for split_position, split in enumerate(pieces):
+        if split.trouble is None or not _leaves_no_quorum(split.trouble, split.shared):
+            continue
+        for position, piece in enumerate(pieces):
+            if piece.outage is None or not piece.lasts:
+                continue
+            stop = piece.outage.facts[0]
+            has_no_trouble = stop.stop_cause is StopCause.LOST_NODE and stop.follows not in troubles
+            if has_no_trouble and abs(order_of(stop) - split.trouble.span[0]) <= SETTLED:
+                yield split_position, position
+
+
+def _leaves_no_quorum(trouble: Fact, effects: Sequence[Fact]) -> bool:
+    """Say whether `trouble` is a lasting split in which no side has quorum."""
+    if trouble.kind is not FactKind.SPLIT or not trouble.lasts:
+        return False
+    inquorate = {*fact.others for fact in effects if fact.kind is FactKind.NO_QUORUM and fact.lasts}
+    return bool(inquorate) and all(map(inquorate.issuperset, trouble.sides))
+
+
 def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
     """Link the services that failed together on one node, in the same operation and in the same way."""
     latest: dict[tuple[object, ...], int] = {}

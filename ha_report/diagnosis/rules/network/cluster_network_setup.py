@@ -1,6 +1,7 @@
 """Reports settings that keep nodes from reaching each other: in corosync.conf, their addresses or their firewalls."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.config.lookups import machine_facts
@@ -56,6 +57,14 @@ from ha_report.results.step import Step, Steps
 _NO_TRAFFIC = Phrase("This keeps corosync traffic from reaching the other nodes.")
 
 
+class _MisplacedAddress(NamedTuple):
+    owner: str  # by corosync.conf
+    holder: str
+    address: str
+    link: int
+    source: Source
+
+
 @rule("cluster-network-setup")
 def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
@@ -74,9 +83,12 @@ def setup_findings(data: ClusterData) -> list[Finding]:
         return []
     confs = corosync_confs(data)
     findings = [*_conf_findings(data), *_name_findings(data)]
+    swaps = list(_swapped_addresses(data))
+    findings += (_swap_finding(data, *swap) for swap in swaps)
+    swapped = {each.address for swap in swaps for each in swap}
     for network in last_networks(data):
         if (conf := confs.get(network.node) or confs.get(None)) is not None:
-            findings += _unusable_address_findings(data, network, conf)
+            findings += _unusable_address_findings(data, network, conf, swapped)
     findings += _firewall_findings(data)
     if findings:
         findings[0] = findings[0]._replace(steps=tuple(step for each in findings for step in each.steps))
@@ -193,7 +205,46 @@ def _suspect_loopback_names(data: ClusterData) -> list[WrongName]:
     return [each for each in wrong_names(data) if each.is_loopback and each.entry.source.file not in data.collected]
 
 
-def _unusable_address_findings(data: ClusterData, network: NodeNetwork, conf: StackFacts) -> Iterator[Finding]:
+def _misplaced_addresses(data: ClusterData) -> Iterator[_MisplacedAddress]:
+    """Yield the addresses that a node's corosync.conf assigns to it, but that another node has instead."""
+    confs, networks = corosync_confs(data), last_networks(data)
+    for network in networks:
+        conf = confs.get(network.node) or confs.get(None)
+        if conf is None or not network.is_whole:
+            continue
+        for member in (member for member in conf.nodes if member.name == network.node):
+            for link, address in enumerate(member.addresses):
+                if ip_of(address) and network.find_address(address) is None:
+                    holders = (str(other.node) for other in networks if other.node and other.find_address(address))
+                    yield from (
+                        _MisplacedAddress(str(member.name), each, address, link, member.source) for each in holders
+                    )
+
+
+def _swapped_addresses(data: ClusterData) -> Iterator[tuple[_MisplacedAddress, _MisplacedAddress]]:
+    """Yield the pairs of addresses of one link that two nodes have exchanged."""
+    misplaced = {(each.owner, each.holder, each.link): each for each in _misplaced_addresses(data)}
+    for (owner, holder, link), one in misplaced.items():
+        other = misplaced.get((holder, owner, link))
+        if other and owner < holder:
+            yield one, other
+
+
+def _swap_finding(data: ClusterData, one: _MisplacedAddress, other: _MisplacedAddress) -> Finding:
+    words = {"node": one.owner, "address": one.address, "peer": other.owner, "other": other.address}
+    title = Phrase("{node} and {peer} have each other's addresses", **words)
+    meaning = Phrase("corosync.conf assigns {address} to {node}, and {other} to {peer}.", **words)
+    swap = Phrase(
+        "Take both addresses off the nodes. Then give {node} the address {address}, and {peer} the address {other}.",
+        **words,
+    )
+    steps = tuple(restart_cluster(data, [one.owner, other.owner], Step(swap)))
+    return _finding(data, one.owner, title, [one.source, other.source], steps, Phrase.joined([meaning, _NO_TRAFFIC]))
+
+
+def _unusable_address_findings(
+    data: ClusterData, network: NodeNetwork, conf: StackFacts, swapped: Collection[str]
+) -> Iterator[Finding]:
     """Yield findings for a node's addresses in corosync.conf that it lacks, or whose interface is down."""
     down = {base_interface_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
     node = network.node
@@ -202,7 +253,7 @@ def _unusable_address_findings(data: ClusterData, network: NodeNetwork, conf: St
             continue
         for address in filter(ip_of, member.addresses):
             assigned, words = network.find_address(address), {"node": node, "address": address}
-            if assigned is None and network.is_whole:
+            if assigned is None and network.is_whole and address not in swapped:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
                 step = step_to_restore_address(node, address, "corosync.conf")
                 yield _finding(data, node, title, [member.source], (step, *restart_cluster(data, [node])))
