@@ -95,7 +95,7 @@ def _disabled_writes_finding(data: ClusterData, problem: DaemonProblem, disabled
         "After one failed write, Pacemaker saves no further changes until it is restarted, even if there is space again."
     )
     finding = _finding(data, problem, FindingFrame(lambda _clause: title), details=details)
-    proof = (*finding.evidence, *quotes(data, disabling_lines(disabled)[:1]))
+    proof = (*finding.evidence[:1], *quotes(data, disabling_lines(disabled)[:1]), *finding.evidence[1:])
     return finding._replace(evidence=tuple(dict.fromkeys(proof)))
 
 
