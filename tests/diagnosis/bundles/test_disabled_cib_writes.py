@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.cluster_data import diagnosed, errors
 from tests.support.edited_bundles import append_to, replace_in, unpacked_bundle
 from tests.support.outputs import printed, unwrapped
 
@@ -31,7 +32,8 @@ def test_disabled_writes_are_stated_and_need_a_restart(bundle):
     assert screen.index("Free up space") < screen.index(RESTART)
     details = unwrapped(printed("show", "--all", bundle))
     assert "saves no further changes until it is restarted" in details
-    assert "Disabling CIB disk writes" in details
+    [error] = errors(diagnosed(bundle))
+    assert any("Disabling CIB disk writes" in line.text for line in error.evidence)
 
 
 def test_a_full_disk_alone_needs_no_restart(bundle):
