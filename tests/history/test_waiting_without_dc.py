@@ -3,7 +3,8 @@
 import pytest
 
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
-from tests.support.cluster_data import data_of
+from ha_report.incidents.account.link_conditions import CONDITIONS
+from tests.support.cluster_data import data_of, errors, findings_of
 from tests.support.edited_bundles import append_to, unpacked_bundle
 from tests.support.outputs import printed, unwrapped
 
@@ -38,3 +39,10 @@ def test_a_wait_that_has_ended_blocks_nothing(bundle):
         "2026-12-26T18:11:25.000000+0000 node1 pacemaker-controld[338]:  notice: Quorum acquired",
     )
     assert not is_blocked(bundle)
+
+
+def test_only_the_reset_of_the_waiting_node_is_the_cause_of_the_wait(bundle):
+    with data_of(bundle) as data:
+        wait, reset = errors(findings_of(data))
+        assert wait.links.caused_by == reset.number
+        assert not CONDITIONS["left_its_node_waiting"](data, reset._replace(node="node2"), wait)

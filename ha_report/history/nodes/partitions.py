@@ -291,7 +291,7 @@ def _has_quorum(data: ClusterData) -> bool | None:
     if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values
     if all(snapshot.cluster.quorum is None for snapshot in data.snapshots):
-        if _has_started_without_quorum(data) or _waits_for_stopped_nodes(data):
+        if _has_started_without_quorum(data) or node_awaiting_stopped_peers(data):
             return False
         if data.cluster.quorum is False and _has_booted_since_quorum_report(data):
             return None
@@ -322,18 +322,19 @@ def _has_started_without_quorum(data: ClusterData) -> bool:
 
 
 @per_cluster
-def _waits_for_stopped_nodes(data: ClusterData) -> bool:
-    """Say whether a node that has no DC yet waits for all members, while the cluster is stopped on all other nodes.
+def node_awaiting_stopped_peers(data: ClusterData) -> str | None:
+    """Return the node that has no DC yet and waits for all members, while the cluster is stopped on all other nodes.
 
     Until a DC is elected, a status says nothing about quorum.
     """
     waits = timed_events_of(data, "quorum-waiting")
     if not waits or not has_unjoined_view(data):
-        return False
+        return None
     node, time_us = str(waits[-1].writer), waits[-1].time_us
     listed = {row.name for snapshot in data.snapshots for row in snapshot.unjoined_nodes}
     stopped = {file.node for file in data.current_inputs if file.marks_stopped_cluster}
-    return listed - stopped == {node} and alone_until_us(data, node, time_us) == END_OF_TIME
+    is_waiting = alone_until_us(data, node, time_us) == END_OF_TIME
+    return node if is_waiting and listed - stopped == {node} else None
 
 
 def _is_pasted_below_logs(data: ClusterData) -> bool:

@@ -17,6 +17,7 @@ from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
+from ha_report.history.nodes.partitions import node_awaiting_stopped_peers
 from ha_report.incidents.claim_order import can_follow, seconds_between
 from ha_report.incidents.claim_subjects import (
     affected_nodes,
@@ -42,6 +43,12 @@ def _awaits_idle_node(data: ClusterData, _cause: Finding, effect: Finding) -> bo
     is_missed = any(node.is_unclean and is_idle_outsider(data, node.name) for node in data.nodes)
     has_no_remedy = effect.severity == "error" and not effect.steps
     return is_missed and has_no_remedy
+
+
+def _left_its_node_waiting(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether `effect` is the wait for all members, which only a new start brings, after the reboot in `cause`."""
+    is_on_waiting_node = cause.node is not None and cause.node == node_awaiting_stopped_peers(data)
+    return is_on_waiting_node and cause.claim.over_us is None and effect.claim.scope.includes_quorum
 
 
 def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
@@ -145,6 +152,7 @@ CONDITIONS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {
     "a_node_is_absent": lambda data, _cause, effect: bool(_absent_nodes(data, effect)),
     "awaits_idle_node": _awaits_idle_node,
     "cause_on_absent_node": lambda data, cause, effect: cause.node in _absent_nodes(data, effect),
+    "left_its_node_waiting": _left_its_node_waiting,
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,

@@ -35,7 +35,6 @@ def proof_of(finding):
         ("oom-kill", "web", "Memory cgroup out of memory: Killed process 2967 (nginx)"),
         ("unit-apparmor", "web", "/etc/nginx/conf.d/upload.conf"),
         ("busy", "web", "/etc/nginx/conf.d/upload.conf"),  # unit-apparmor again, collected from loaded nodes
-        ("sbd-disk-lost", None, "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_sbd"),
     ],
 )
 def test_the_first_finding_has_the_deciding_line_of_the_journal(name, resource, line):
@@ -82,8 +81,11 @@ def test_the_first_finding_has_the_cause_on_each_node():
     assert "ProtectSystem=strict" in errors_of("unit-sandbox")[0]["cause"]
 
 
-def test_a_reset_is_not_over_while_the_node_has_not_rejoined():
-    assert errors_of("sbd-disk-lost")[0]["outcome"] is None
+def test_a_reset_has_its_deciding_line_and_is_not_over_while_the_node_has_not_rejoined():
+    wait, reset = errors_of("sbd-disk-lost")
+    assert "waiting until it has seen node2" in wait["title"]
+    assert (reset["resource"], reset["node"], reset["outcome"]) == (None, "node1", None)
+    assert "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_sbd" in proof_of(reset)
 
 
 def test_a_planned_reboot_of_a_slow_machine_is_only_a_notice():
