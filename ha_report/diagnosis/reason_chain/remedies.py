@@ -169,7 +169,24 @@ def _health_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
     yield Step.by_hand(sentence, health_reset(data, reason))
 
 
+def _is_only_consumer(data: ClusterData, reason: Reason) -> bool:
+    """Say whether the CIB shows that no other resource uses the capacity that is lacking."""
+    cib = latest_cib(data)
+    resources = cib.cluster.by_id.values() if cib else ()
+    consumers = [each.id for each in resources if each.utilization.get(reason.name or "")]
+    return consumers == [reason.resource]
+
+
 def _capacity_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
+    if _is_only_consumer(data, reason):
+        sentence = Phrase(
+            "Lower the requirements of {resource}, or raise a node's {name} if it has more. Check the current"
+            " utilization:",
+            resource=_resource(reason),
+            name=reason.name,
+        )
+        yield Step.by_hand(sentence, show_utilization(data))
+        return
     sentence = Phrase(
         "Move other resources away, lower the requirements of {resource}, or raise a node's {name} if it"
         " has more. Check the current utilization:",
