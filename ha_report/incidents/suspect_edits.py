@@ -48,7 +48,8 @@ def edits_behind_stop(
     stops_us = _stop_times(data, down)
     for change in reversed(configuration_edits(data)):
         stopped = [name for name in down if _is_just_after(stops_us[name], change)]
-        if stopped and (can_rehearse or _is_only_lead(data, change, stopped)):
+        is_worth_trying = can_rehearse or _is_only_lead(data, change, stopped)
+        if stopped and is_worth_trying:
             seeds.append(change)
     return (edit_around(data, [seed]) for seed in dict.fromkeys(seeds))
 
@@ -93,7 +94,8 @@ def _suspects_of_failures(
     for change in (*_edits_among(data, [*reversed(triggers), *_tied_changes(data, account)]), *losses):
         if not _can_fail_operation(change):
             continue
-        if not is_explained or change in triggers or _deletes_provider(data, change, failed):
+        is_behind_cause = change in triggers or _deletes_provider(data, change, failed)
+        if is_behind_cause or not is_explained:
             yield change
 
 
