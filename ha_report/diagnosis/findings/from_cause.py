@@ -260,8 +260,17 @@ def quotation_part(data: ClusterData, trouble: Trouble, line: ProgramMessage, se
     words, proof = cite(data, line.words, sources)
     if words != line.words:
         line, sentence = line._replace(words=words), None
+    if any(_ends_in_cut_output(quoted.text, words) for quoted in proof):
+        words += "…"
+        line, sentence = line._replace(words=words), None
     words = words.replace("; ocf-exit-reason:", "; ")  # a later line of an agent's output
     return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), words)
+
+
+def _ends_in_cut_output(logged: str, words: str) -> bool:
+    """Say whether `words` end where Pacemaker's log has cut off an agent's output, before its closing bracket."""
+    last_word = words.rpartition(" ")[2]
+    return " output [ " in logged and logged.rstrip().endswith(f"{last_word}...")
 
 
 def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
