@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.cluster.config.typos import similar_names
+from ha_report.cluster.model.changes import ADDED, RESOURCE, SETTING, Change
 from ha_report.cluster.nodes.node_lookups import packages_of
 from ha_report.cluster.nodes.node_paths import (
     cluster_links,
@@ -24,6 +25,7 @@ from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.probes.access import service_account
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.parameters import defaults_of
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.results.command import Blank, Command, Guess
 from ha_report.results.step import Purpose, Step, Steps, without_void
 
@@ -60,8 +62,28 @@ def steps_for_missing_path(inquiry: Inquiry, path: str, missing: str) -> Steps:
     choices = without_void([installation, *_steps_to_correct(inquiry, path, missing)])
     if not choices:
         return (by_hand,)
-    restoration = [] if installation.commands else [Step(Phrase("Restore {path} on {node}.", **words))]
+    restoration = [] if installation.commands else [_step_to_provide(inquiry, path, missing)]
     return inquiry.on_node(choices[0].or_else(*choices[1:], *restoration))
+
+
+def _step_to_provide(inquiry: Inquiry, path: str, missing: str) -> Step:
+    """Return the step for a path that the resource has not run with.  One that was newly entered may never have existed."""
+    words = {"path": missing, "node": inquiry.node}
+    if not any(_enters_path(change, inquiry.resource, missing) for change in changes_of(inquiry.data)):
+        return Step(Phrase("Restore {path} on {node}.", **words))
+    if is_program_path(path):
+        return Step(Phrase("Install {path} on {node}.", path=path, node=inquiry.node))
+    return Step(
+        Phrase("Create {path} on {node}, with the content that {resource} needs.", resource=inquiry.resource, **words)
+    )
+
+
+def _enters_path(change: Change, resource: str, missing: str) -> bool:
+    if change.subject != resource:
+        return False
+    if change.kind == RESOURCE:
+        return change.effect == ADDED
+    return change.kind == SETTING and change.after is not None and is_below(change.after, missing)
 
 
 def step_to_create_at_boot(inquiry: Inquiry, path: str) -> Step:
