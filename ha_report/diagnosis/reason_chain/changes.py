@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
-from ha_report.cluster.model.changes import COMMAND, FILE, SETTING, TICKET, Change
+from ha_report.cluster.model.changes import ADDED, COMMAND, CONSTRAINT, FILE, SETTING, TICKET, Change
 from ha_report.cluster.service_names import programs_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
-from ha_report.placement.reasons.reason import Reason
+from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.wording.statements import describe_start
 
 CHANGE = "change"
@@ -33,6 +33,17 @@ def last_change(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     if change := next((candidate for candidate in reversed(facts) if _concerns(data, candidate, reason)), None):
         file, line = next(iter(change.sources), (None, None))
         yield Reason(CHANGE, describe_start([facts[change]]).text, line, file=file)
+
+
+def is_newer_than_attribute(data: ClusterData, ban: Reason) -> bool:
+    """Say whether the constraint of `ban` was added after somebody had set each attribute that decides its rule."""
+    attributes = [link for link in links_of(ban) if link.kind == "node-attribute"]
+    latest_first = [*reversed(change_facts(data))]
+    settings = [next((each for each in latest_first if _concerns(data, each, link)), None) for link in attributes]
+    last = next((each for each in latest_first if (each.kind, each.subject) == (CONSTRAINT, ban.element)), None)
+    if not attributes or last is None or last.effect != ADDED:
+        return False
+    return all(setting is not None and setting.time_us < last.time_us for setting in settings)
 
 
 def last_promotion_us(data: ClusterData, name: str) -> int:

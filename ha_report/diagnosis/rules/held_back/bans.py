@@ -42,6 +42,7 @@ from ha_report.diagnosis.findings.fact_sentences import state_headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
+from ha_report.diagnosis.reason_chain.changes import is_newer_than_attribute
 from ha_report.diagnosis.reason_chain.obstacles import (
     BAN_KINDS,
     Obstacles,
@@ -157,6 +158,10 @@ def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
     kinds = {root.kind for root in main_roots}
     if clauses := root_clauses(main_roots):
         why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]
+        if len({root.element for root in main_roots}) == 1 and all(
+            is_newer_than_attribute(data, root) for root in main_roots
+        ):
+            why = Phrase("the new constraint {id} applies, as {why}", id=main_roots[0].element, why=why)
     elif kinds == {"opt-in"}:
         why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
     elif kinds and kinds <= {*BAN_KINDS} and not blocking.links:
