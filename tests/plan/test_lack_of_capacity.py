@@ -1,4 +1,4 @@
-"""Moving other resources away is advised only if some use the capacity that is lacking."""
+"""Moving other resources away is advised only if that can free enough capacity."""
 
 import pytest
 
@@ -14,9 +14,16 @@ def needing(name, amount):
     return service(name).replace("</primitive>", f"{memory(amount, name)}</primitive>")
 
 
-@pytest.mark.parametrize(("taken", "advice"), [(0, "Lower the requirements of app"), (2, "Move other resources away")])
-def test_only_resources_that_use_the_capacity_can_make_room(tmp_path, taken, advice):
-    resources = needing("app", 8) + needing("db", taken)
+@pytest.mark.parametrize(
+    ("needed", "taken", "advice"),
+    [
+        (8, 0, "Lower the requirements of app"),
+        (8, 2, "Lower the requirements of app"),
+        (4, 2, "Move other resources away"),
+    ],
+)
+def test_room_is_made_only_for_a_resource_that_fits_on_an_empty_node(tmp_path, needed, taken, advice):
+    resources = needing("db", taken) + needing("cache", taken) + needing("app", needed)
     text = cib(resources, states=[running("db", "st")], placement_strategy="balanced")
     for node in ("node01", "node02"):
         text = text.replace(f'uname="{node}"/>', f'uname="{node}">{memory(4, node)}</node>', 1)

@@ -178,7 +178,8 @@ def _is_only_consumer(data: ClusterData, reason: Reason) -> bool:
 
 
 def _capacity_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
-    if _is_only_consumer(data, reason):
+    fits_on_no_node = reason.value is not None
+    if fits_on_no_node or _is_only_consumer(data, reason):
         sentence = Phrase(
             "Lower the requirements of {resource}, or raise a node's {name} if it has more. Check the current"
             " utilization:",

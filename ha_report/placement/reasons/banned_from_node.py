@@ -200,6 +200,7 @@ def capacity_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> I
                 free=str(max(node.capacity.get(key, 0), 0)),
             )
             clause = Phrase("too little {name} capacity is left on {node}", name=key, node=node.name)
+            largest = max(_whole_capacity(cluster, each, key) for each in cluster.nodes)
             yield Reason(
                 "capacity",
                 text,
@@ -208,5 +209,12 @@ def capacity_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> I
                 node=node.name,
                 name=key,
                 clause=clause,
+                value=str(largest) if amount > largest else None,
             )
             return
+
+
+def _whole_capacity(cluster: ClusterModel, node: Node, name: str) -> int:
+    """Return the capacity that a node has without any resource."""
+    parts = (part for top in cluster.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE)
+    return node.capacity.get(name, 0) + sum(part.utilization.get(name, 0) for part in parts if part.assigned_to is node)

@@ -41,7 +41,7 @@ class Reason(NamedTuple):
     name: str | None = None  # of the option, attribute or ticket
     because: tuple[Reason, ...] = ()  # why this reason holds
     file: str | None = None  # the file of `line`, if it is not the CIB
-    value: str | None = None  # of the attribute
+    value: str | None = None  # of the attribute; of a capacity, the most that a node has, if even that is too little
     clause: str | None = None  # the same in fewer words, for the end of a headline
     steps: Steps = ()  # its remedy, which replaces those of the reasons that it causes
     proof: tuple[Evidence, ...] = ()  # the lines that `text` quotes; masking needs them
