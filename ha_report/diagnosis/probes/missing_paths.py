@@ -25,7 +25,6 @@ from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.probes.access import service_account
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.parameters import defaults_of
-from ha_report.history.changes.all_changes import changes_of
 from ha_report.results.command import Blank, Command, Guess
 from ha_report.results.step import Purpose, Step, Steps, without_void
 
@@ -69,7 +68,8 @@ def steps_for_missing_path(inquiry: Inquiry, path: str, missing: str) -> Steps:
 def _step_to_provide(inquiry: Inquiry, path: str, missing: str) -> Step:
     """Return the step for a path that the resource has not run with.  One that was newly entered may never have existed."""
     words = {"path": missing, "node": inquiry.node}
-    if not any(_enters_path(change, inquiry.resource, missing) for change in changes_of(inquiry.data)):
+    recent_changes, _ = inquiry.evidence.recent_changes
+    if not any(_enters_path(change, inquiry.resource, missing) for change in recent_changes):
         return Step(Phrase("Restore {path} on {node}.", **words))
     if is_program_path(path):
         return Step(Phrase("Install {path} on {node}.", path=path, node=inquiry.node))
