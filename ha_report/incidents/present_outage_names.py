@@ -29,6 +29,7 @@ def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) ->
         return {outage.name: [outage] for outage in alike}
     by_service = grouped(alike, lambda outage: service_name(data, outage.name))
     down = {service_name(data, outage.name) for outage in outages if outage.trouble == "down"}
+    unpromoted = {service_name(data, outage.name) for outage in outages if outage.trouble == "not promoted"}
     names = list(by_service)
     if len(names) > MAX_SHOWN:  # the list is cut, so it begins with the services that have failed
         names.sort(key=lambda name: not _has_failed(data, by_service[name]))
@@ -40,7 +41,7 @@ def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) ->
                 named[outage.name] = [outage]
         else:
             parts = sorted(outage.name for outage in own)
-            named[_with_parts(data, name, parts)] = own
+            named[_with_parts(data, name, parts, is_unpromoted=name in unpromoted)] = own
     return named
 
 
@@ -52,7 +53,7 @@ def _has_failed(data: ClusterData, outages: Sequence[Outage]) -> bool:
     return False
 
 
-def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
+def _with_parts(data: ClusterData, name: str, parts: list[str], *, is_unpromoted: bool) -> str:
     """Return the service's `name`, with the affected `parts` added unless the whole service is affected."""
     service = service_around(data, parts[0])
     affected = set(parts)
@@ -65,9 +66,9 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
         return name
     primitives = [*(primitives_in(data, part) or [part]) for part in parts]
     own_name = outage_name(data, name, primitives)
-    if own_name != name:  # it has the parts already
-        return own_name
     words = {"service": name, "parts": listed(parts, MAX_SHOWN)}
+    if own_name != name:  # it has the parts already, but implies that the rest of the service works
+        return Phrase("{service} (at least {parts})", **words) if is_unpromoted else own_name
     others = (resource for resource in service.resources if resource not in affected)
     if all(present_state(data).location(resource).running for resource in others):
         return Phrase("{service} (only {parts})", **words)
