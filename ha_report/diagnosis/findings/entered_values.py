@@ -162,12 +162,10 @@ def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change
             yield from _steps_for_more_time(data, trouble)
         return
     commands = [*inverse.commands]
-    if changes[0].name and not names:
-        sentence = Phrase("Undo the change: {clauses}:", clauses=listed(inverse.clauses))
-        yield Step.run(sentence, *commands).named(_UNDO, resource, changes[0].name)
+    sentence = Phrase("Undo the change: {clauses}", clauses=listed(inverse.clauses, most=len(inverse.clauses)))
+    if changes[0].name and not names:  # an operation, whose edit restarts nothing
+        yield Step.run(Phrase("{undo}:", undo=sentence), *commands).named(_UNDO, resource, changes[0].name)
         return
-    words = {"names": listed(names) or None, "subject": resource, "resource": trouble.resource}
-    sentence = Phrase("Undo the change to {names|the parameters} of {subject}", **words)
     if any(change.before is None and change.effect != ADDED for change in changes):
         sentence = Phrase("{undo}. The first command lists the earlier values, the oldest first", undo=sentence)
         commands.insert(0, repairs.EARLIER_VALUES.fill(pattern=f"nvpair.*{resource}-instance").on(Place.ANY_NODE))
@@ -175,7 +173,9 @@ def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change
         yield Step.run(Phrase("{undo}:", undo=sentence), *commands)
         return
     sentence = Phrase(
-        "{undo}. That restarts {resource}, so first remove whatever could block its stop again:", undo=sentence, **words
+        "{undo}. That restarts {resource}, so first remove whatever could block its stop again:",
+        undo=sentence,
+        resource=trouble.resource,
     )
     yield Step.run(sentence, *commands).with_purpose(Purpose.PREVENT)
 

@@ -114,7 +114,7 @@ def test_the_schedulers_restart_alone_shows_a_change(finding_in):
     )
     finding = finding_in(start(2) + plan + stop(101) + failed(102, "it sulks"))
     assert finding.headline.endswith("after its definition was changed")
-    assert finding.steps[0].sentence.startswith("Undo the change to the parameters of web")
+    assert finding.steps[0].sentence.startswith("Undo the change: set the parameter of web back")
 
 
 @pytest.mark.parametrize(("timeout", "is_blamed"), [("5s", True), ("120s", False)])

@@ -55,7 +55,7 @@ def settings(finding):
 def test_the_first_step_undoes_the_change(failed_after, before, after, undone):
     finding = failed_after(before, after, "it sulks at tael")
     assert settings(finding) == undone
-    assert finding.steps[0].sentence == "Undo the change to color of web:"
+    assert finding.steps[0].sentence.startswith(("Undo the change: set color of web", "Undo the change: remove color"))
     assert "color" in finding.headline
 
 

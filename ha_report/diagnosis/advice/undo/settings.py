@@ -40,7 +40,8 @@ def setting_undone(data: ClusterData, change: Change) -> Part:
         value = value if is_known else Blank("VALUE")
     elif not is_known or _weakens_safety(name, value):
         raise NoInverse
-    words = {"name": name, "owner": owner or Phrase("the cluster")}
+    label = Phrase("the parameter") if isinstance(name, Blank) else name
+    words = {"name": label, "owner": owner or Phrase("the cluster")}
     if value is None:
         clause = Phrase("remove {name} from {owner}", **words)
     else:
