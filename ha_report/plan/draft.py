@@ -52,7 +52,7 @@ from ha_report.plan.spares import (
 )
 from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler
 from ha_report.plan.steps_from_account import still_needed, undoing_steps, with_undoing
-from ha_report.plan.way_back import step_to_lift_own_ban
+from ha_report.plan.way_back import ClosedNodes, step_to_lift_own_ban
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps, commands_in
@@ -75,6 +75,7 @@ def draft_of(request: PlanRequest) -> Draft:
     planner = _Planner(data, own, others, findings, undoing, only)
     services = _services_concerned(data, account, own, only)
     steps = (*planner.restoring(), *planner.rejoining(services), *planner.spares(services), *planner.repairs())
+    steps += planner.closed_spares(steps)
     return Draft(steps, tuple(planner.preventions()), services)
 
 
@@ -247,6 +248,16 @@ class _Planner:
             self._reopened |= {each.number: each for each in causes}
             repairs = (step for step in procedure_for(causes, self._findings).preparing if not step.is_clean_up)
             yield from for_spares([*repairs, step_to_lift_own_ban(self._data, holder, node)], Purpose.REPAIR, [node])
+
+    def closed_spares(self, steps: Steps) -> Steps:
+        """Return the end of the standbys and bans that `steps` leave, for the services that they restore."""
+        reopening: list[Step] = []
+        for service in self._down[:_MAX_FINDINGS_TO_REPAIR]:
+            if self._ways.restored.issuperset(service.resources):
+                causes = [each for each in self._shown if not set(each.claim.outages).isdisjoint(service.resources)]
+                closed = ClosedNodes(self._data, service.resources, causes, self._findings)
+                reopening += closed.steps_to_reopen_rest([*steps, *reopening])
+        return for_purpose(Purpose.REPAIR, reopening)
 
     def repairs(self) -> Steps:
         """Return the steps that repair what is still broken, with lasting faults and known causes first."""

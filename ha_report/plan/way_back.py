@@ -4,7 +4,7 @@ For example, web ran on node01 until an administrator put node01 in standby, and
 the standby is surer than repairing node02. Such a standby or ban is called a closing here.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.asked_actions import actions_asked_by
@@ -27,8 +27,9 @@ from ha_report.facts.specifics import Operation
 from ha_report.incidents.client_services import family_of, service_of, top_of
 from ha_report.incidents.failure_records import FailureRecord, explained_records, failure_records
 from ha_report.incidents.holds.all_holds import holds_of
-from ha_report.incidents.holds.model import Hold
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.input_record import change_record
+from ha_report.incidents.node_records import node_record
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.plan.procedures import repairs_of, resumes
@@ -58,14 +59,38 @@ class ClosedNodes:
         if the service's family has replicated data, since a copy grows stale while its node is closed, or if a cause
         would follow the service to any node.
         """
-        families = {family_of(self._data, name) for name in self._resources}
-        if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
-            return []
-        if self.has_cause_that_moves():
+        if self._has_replicated_data() or self.has_cause_that_moves():
             return []
         closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
         closings.sort(key=lambda closing: closing.begin.latest_us or 0, reverse=True)
         return list(dict.fromkeys(str(closing.node) for closing in closings))
+
+    def steps_to_reopen_rest(self, steps: Sequence[Step]) -> Iterator[Step]:
+        """Yield the end of each standby or ban that `steps` leave, although it has helped to keep the service down.
+
+        Only one that somebody is known to have set counts, as a node may be in standby for good. It stays if the node
+        has a fault, or a copy of replicated data, which needs more than that to rejoin.
+        """
+        if self._has_replicated_data():
+            return
+        ended = self._ended_by(tuple(steps))
+        for closing in self._closings:
+            if closing in ended or closing.node is None or closing.kind is HoldKind.CONFIGURED_BAN:
+                continue
+            is_on_record = closing.set_by is not None and closing.is_certain and not is_vague(closing.begin)
+            has_fault = self._follows_fault(closing) or any(self._holds_on(each, closing) for each in self._causes)
+            if is_on_record and not has_fault and node_record(self._data, closing.node).is_up:
+                yield replace(self.attributed(self._step_to_end(closing, closing.node)), spares=(closing.node,))
+
+    def _step_to_end(self, closing: Hold, node: str) -> Step:
+        if closing.resource:
+            return step_to_lift_own_ban(self._data, closing.resource, node)
+        sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
+        return Step.run(sentence, *advice.node_command(self._data, "unstandby", node))
+
+    def _has_replicated_data(self) -> bool:
+        families = {family_of(self._data, name) for name in self._resources}
+        return any(family_of(self._data, name) in families for name in replicated_resources(self._data))
 
     def has_cause_that_moves(self) -> bool:
         """Say whether a cause would follow the service to any node."""

@@ -106,6 +106,33 @@ def test_a_clean_up_comes_first_where_the_service_had_restarted_well(tmp_path):
     assert clean_ups(plan) == [("shop", "node01"), ("shop", "node02")]
 
 
+@pytest.mark.parametrize("is_on_record", [True, False])
+def test_a_standby_that_took_the_spare_away_ends_last_if_somebody_is_known_to_have_set_it(tmp_path, is_on_record):
+    command = "sudo:  ann : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs node standby blue"
+    scheduler = "pacemaker-schedulerd[7]:  warning:"
+    lines = [
+        result(0, "start", "red", "ok"),
+        *([line(50, command, "red")] if is_on_record else []),
+        result(100, "monitor", "red", "not running"),
+        result(101, "stop", "red", "ok"),
+        result(110, "start", "red", "ok"),
+        result(140, "monitor", "red", "not running"),
+        line(140, f"{scheduler} Forcing shop away from red after 2 failures (max=2)", "red"),
+        result(141, "stop", "red", "ok"),
+    ]
+    (tmp_path / "messages").write_text("\n".join(lines) + "\n")
+    summary = STATUS.partition("Node List:")[0].replace("May  4 11:00:00", "Nov 23 00:04:00")
+    status = f"{summary}Node List:\n  * Node blue: standby\n  * Online: [ red ]\n\n"
+    (tmp_path / "crm_mon.txt").write_text(
+        f"{status}Full List of Resources:\n  * shop\t(ocf:heartbeat:Dummy):\t Stopped\n"
+    )
+    plan = planned(tmp_path)
+    assert clean_ups(plan[:1]) == [("shop", "red")]
+    assert [step.spares for step in plan if any(each.name == "standby" for each in step.actions)] == (
+        [("blue",)] if is_on_record else []
+    )
+
+
 def test_a_service_that_its_first_monitor_found_dead_is_examined_first(tmp_path):
     assert not banned_from_both(tmp_path, 1)[0].is_clean_up
 
