@@ -54,7 +54,8 @@ CIB_DIFF_VALUE = lazy_compile(
 # Pacemaker's attribute manager: Setting NAME[NODE] in SET: OLD -> NEW | from NODE
 ATTRIBUTE_UPDATE = lazy_compile(
     rb"\[[^\]\s]{1,255}\](?: in \S{1,255})?: (?:\((?:unset|null)\)|(?P<old>[^\n]{1,400}?)) -> "
-    rb"(?:\((?:unset|null)\)|(?P<new>[^\n]{1,400}?))(?= \| | from \S|[ \r]*$)",
+    rb"(?:\((?:unset|null)\)|(?P<new>[^\n]{1,400}?))"
+    rb"(?=(?:(?: \|)? from \S{1,255}(?: with \S{1,40} write delay)?)?[ \r]*$)",
     re.MULTILINE,
 )
 ELEMENT = lazy_compile(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")

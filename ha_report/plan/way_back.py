@@ -30,6 +30,7 @@ from ha_report.incidents.holds.all_holds import holds_of
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.input_record import change_record
 from ha_report.incidents.node_records import node_record
+from ha_report.incidents.settings_trial import settings_trial
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.plan.procedures import repairs_of, resumes
@@ -59,7 +60,10 @@ class ClosedNodes:
         if the service's family has replicated data, since a copy grows stale while its node is closed, or if a cause
         would follow the service to any node.
         """
-        if self._has_replicated_data() or self.has_cause_that_moves():
+        families = {family_of(self._data, name) for name in self._resources}
+        if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
+            return []
+        if self.has_cause_that_moves():
             return []
         closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
         closings.sort(key=lambda closing: closing.begin.latest_us or 0, reverse=True)
@@ -68,29 +72,33 @@ class ClosedNodes:
     def steps_to_reopen_rest(self, steps: Sequence[Step]) -> Iterator[Step]:
         """Yield the end of each standby or ban that `steps` leave, although it has helped to keep the service down.
 
-        Only one that somebody is known to have set counts, as a node may be in standby for good. It stays if the node
-        has a fault, or a copy of replicated data, which needs more than that to rejoin.
+        Only one that somebody is known to have set counts, as a node may be in standby for good. It stays if it may
+        guard against something: any sign of a fault on the node, or replicated data, whose copy needs more to rejoin.
         """
-        if self._has_replicated_data():
+        if replicated_resources(self._data):
             return
         ended = self._ended_by(tuple(steps))
         for closing in self._closings:
             if closing in ended or closing.node is None or closing.kind is HoldKind.CONFIGURED_BAN:
                 continue
             is_on_record = closing.set_by is not None and closing.is_certain and not is_vague(closing.begin)
-            has_fault = self._follows_fault(closing) or any(self._holds_on(each, closing) for each in self._causes)
+            has_fault = self._shows_fault(closing.node) or any(self._holds_on(each, closing) for each in self._causes)
             if is_on_record and not has_fault and node_record(self._data, closing.node).is_up:
                 yield replace(self.attributed(self._step_to_end(closing, closing.node)), spares=(closing.node,))
+
+    def _shows_fault(self, node: str) -> bool:
+        """Say whether any resource has a failure on record on `node`, or its machine has had a fault at any time."""
+        if any(place == node for _, place in settings_trial(self._data).failures_on_record):
+            return True
+        if any(error.writer == node for error in events_of(self._data, "disk-error", "kernel-bug")):
+            return True
+        return any(each.node == node and _is_lasting_fault_of_machine(each) for each in self._findings)
 
     def _step_to_end(self, closing: Hold, node: str) -> Step:
         if closing.resource:
             return step_to_lift_own_ban(self._data, closing.resource, node)
         sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
         return Step.run(sentence, *advice.node_command(self._data, "unstandby", node))
-
-    def _has_replicated_data(self) -> bool:
-        families = {family_of(self._data, name) for name in self._resources}
-        return any(family_of(self._data, name) in families for name in replicated_resources(self._data))
 
     def has_cause_that_moves(self) -> bool:
         """Say whether a cause would follow the service to any node."""

@@ -106,13 +106,21 @@ def test_a_clean_up_comes_first_where_the_service_had_restarted_well(tmp_path):
     assert clean_ups(plan) == [("shop", "node01"), ("shop", "node02")]
 
 
-@pytest.mark.parametrize("is_on_record", [True, False])
-def test_a_standby_that_took_the_spare_away_ends_last_if_somebody_is_known_to_have_set_it(tmp_path, is_on_record):
-    command = "sudo:  ann : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs node standby blue"
+STANDBY = line(50, "sudo:  ann : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs node standby blue", "red")
+DISK_ERROR = line(90, "kernel: blk_update_request: I/O error, dev sda, sector 2048", "blue")
+OTHER_FAILURE = line(40, f"{CONTROLLER} Result of monitor operation for db on blue: not running", "blue")
+
+
+@pytest.mark.parametrize(
+    ("earlier", "is_ended"),
+    [([STANDBY], True), ([], False), ([STANDBY, DISK_ERROR], False), ([OTHER_FAILURE, STANDBY], False)],
+    ids=["set by ann", "of unknown age", "with a disk error", "after another service's failure"],
+)
+def test_a_standby_that_took_the_spare_away_ends_last_unless_it_may_be_meant_to_stay(tmp_path, earlier, is_ended):
     scheduler = "pacemaker-schedulerd[7]:  warning:"
     lines = [
         result(0, "start", "red", "ok"),
-        *([line(50, command, "red")] if is_on_record else []),
+        *earlier,
         result(100, "monitor", "red", "not running"),
         result(101, "stop", "red", "ok"),
         result(110, "start", "red", "ok"),
@@ -129,7 +137,7 @@ def test_a_standby_that_took_the_spare_away_ends_last_if_somebody_is_known_to_ha
     plan = planned(tmp_path)
     assert clean_ups(plan[:1]) == [("shop", "red")]
     assert [step.spares for step in plan if any(each.name == "standby" for each in step.actions)] == (
-        [("blue",)] if is_on_record else []
+        [("blue",)] if is_ended else []
     )
 
 

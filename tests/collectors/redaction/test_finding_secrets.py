@@ -103,6 +103,7 @@ SECRETS = [
     "+  /cib/configuration/resources/primitive[@id='f']/instance_attributes[@id='f-i']/nvpair[@id='f-i-passwd']:  @value=«Kx7.pQ2z», @name=passwd",
     "notice: Setting db-password[red]: (unset) -> «Kx7.pQ2z»",
     "notice: Setting db-password[red] in instance_attributes: «Kx7.pQ2z» -> «Wm4 tR9a» | from blue",
+    "notice: Setting db-password[red]: (unset) -> «Ab1 | Zq9x from a» | from blue with no write delay",
     "info: attrd_peer_update: Setting db_passwd[red]: «Kx7.pQ2z» -> (null) from blue",
     '<parameter name="login"/><parameter name="secret_key" value="«Kx7.pQ2z»"/>',
     "<password>«Kx7.pQ2z»</password>",
