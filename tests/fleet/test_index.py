@@ -156,7 +156,7 @@ def test_a_bundle_that_crashes_the_analysis_gets_a_row_with_the_location_of_the_
     def upset(_data):
         raise ZeroDivisionError("none of them")
 
-    monkeypatch.setattr(bundle_analysis, "findings_of", upset)
+    monkeypatch.setattr(bundle_analysis, "findings_per_resource", upset)
     [done] = index(tmp_path / "index", write_bundle("one"))
     assert done.error.startswith("ZeroDivisionError: none of them (test_index.py:")
 

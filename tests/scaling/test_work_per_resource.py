@@ -5,7 +5,7 @@ from click.testing import CliRunner
 
 from benchmarks import service_cluster
 from ha_report.commands.main import main
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_of, findings_per_resource
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.views.build_report import build_report
@@ -87,8 +87,10 @@ def test_of_many_resources_that_failed_within_a_minute_the_first_are_named_and_t
 
 
 def test_a_finding_does_not_repeat_the_clean_ups_of_many_others(tmp_path):
-    with data_of(status(tmp_path / "in", [0] * 21)) as data:
-        report = build_report(data, findings_of(data), version="0")
+    path = status(tmp_path / "in", [0] * 21) / "crm_mon.txt"
+    path.write_text(path.read_text().replace("2.1.5", "1.1.16"))  # later versions get one clean-up for all
+    with data_of(path) as data:
+        report = build_report(data, findings_per_resource(data), version="0")
     [finding] = [each for each in report.findings if each.resource == "r7"]
     steps = PlanReferences(report.answer).steps_for(finding)
     assert [line for line in steps.remedy if "--cleanup" in line] == [
