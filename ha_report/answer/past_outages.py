@@ -50,24 +50,27 @@ def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]
     outages = ended_outages(data, incidents)
     if not outages:
         return
+    untold = _untold_main_outage(incidents, outages)
+    if untold and untold.is_certain:  # of a service that had never run; beside others, it must not be missing
+        outages = [untold, *outages]
     facts: list[Fact] = []
     for outage in outages:
         facts += outage.facts
     text = _text(data, outages, incidents[0])
-    if doubted := _doubted_main_outage(incidents, outages):
-        length = for_how_long(incidents[0].downtimes[doubted.service])
-        doubt = Phrase("{service} may have been down {length|}", service=doubted.name, length=length)
+    if untold and not untold.is_certain:
+        length = for_how_long(incidents[0].downtimes[untold.service])
+        doubt = Phrase("{service} may have been down {length|}", service=untold.name, length=length)
         text = Phrase.joined([text, doubt], "; ")
-        facts += doubted.facts
+        facts += untold.facts
     yield StateLine("plain", label, text, ids_of(*facts))
 
 
-def _doubted_main_outage(incidents: Sequence[Incident], proven: Sequence[ServiceOutage]) -> ServiceOutage | None:
-    """Return the past outage with which the list's row on a single incident begins, if that is a mere doubt."""
+def _untold_main_outage(incidents: Sequence[Incident], proven: Sequence[ServiceOutage]) -> ServiceOutage | None:
+    """Return the past outage with which the list's row on a single incident begins, if `proven` lacks its service."""
     main = incidents[0].main_outage if len(incidents) == 1 else None
     if main is None or any(outage.service == main.service for outage in proven):
         return None
-    return main if main.end and not main.is_certain else None
+    return main if main.end else None
 
 
 def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:
