@@ -20,7 +20,9 @@ FAULT_NAMES = Path(__file__).with_name("fault_names.toml")
 _LAST_WORDS = lazy_compile(r"(?:, line \{line\|\w+\})?: \{\w+\|[^{}]*\}$| \(\{\w+\|see [^{}]*\}\)$")
 _WITH_DEFAULT = lazy_compile(r"\{(\w+)\|((?:[^{}]|\{\w+\})*)\}")
 # What a title says of one case: where it happened, and the details at its end or in brackets.
-_DETAILS = lazy_compile(r" on \{node\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$")
+_DETAILS = lazy_compile(
+    r" on \{nodes?\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$"
+)
 _PLACEHOLDER = lazy_compile(r"(?:(?P<before>[\w']+) )?(?<![^\s(])\{(?P<name>\w+)\}(?![^\s:,)])")
 _LEFT_OVER = lazy_compile(r"\{(\w+)\}")
 # After one of these, a placeholder is only the name of the thing.

@@ -105,7 +105,8 @@ def collect_from(monkeypatch, sample):
 def test_the_all_clear_says_what_was_checked_in_one_session_and_without_a_packet(run, nodes):
     screen = unwrapped(run("status").stdout)
     assert screen.startswith(
-        "Nothing is down, according to Pacemaker's monitors; client access was not tested 2 of 2 nodes online"
+        "Nothing is down, according to Pacemaker's monitors (which may not cover vip and web);"
+        " client access was not tested 2 of 2 nodes online"
     )
     assert "1 address is up. Listening on red: web (80) No failure is listed The logs" in screen
     assert [len(nodes.sessions[name]) for name in ("red", "blue")] == [1, 1]

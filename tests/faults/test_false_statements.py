@@ -31,7 +31,7 @@ def small(*row):
         small("from-in-other-zone-than-shown", "list in --from 2026-12-30T08:55", r"\+09|UTC", "no incident in these"),
         small("hana-automatic-register-no-cleanup", "show -a in", r"\$ .*(cleanup|refresh)", "nothing to do"),
         small("manual-confirmation", "show messages", "(?i)confirm|by hand", " a fenced it"),
-        small("pacemaker-env-quoted-as-log", "show -b in", r"(?m)^Down now: .*\(shop\)", "(log says|said): .?#"),
+        small("pacemaker-env-quoted-as-log", "show -b in", r"(?m)^Down now: .*\(only shop\)", "(log says|said): .?#"),
         small("path-cut-at-space", "show -a nginx", "nginx", "[ \"']/nginx.conf"),
         small("path-cut-at-space", "show -a unit", "read-only", "ReadWritePaths=/var/lib[^/]|/var/lib (is )?read-only"),
         small("timeout-raised-since", "show cib.xml", "timed out", "after 600 s|timeout=1200s"),

@@ -11,7 +11,7 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.config.lookups import multi_node_resources, parents_of
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_of, findings_per_resource
 from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html import page
@@ -70,7 +70,7 @@ def walks_of_a_report(folder, failures):
             entry._replace(facts=replace(entry.facts, resources=walked(tuple, "configured", entry.facts.resources, walks)))
             for entry in data.facts if isinstance(entry.facts, Configuration)
         ]  # fmt: skip
-        findings = findings_of(data)
+        findings = findings_per_resource(data)
         assert len({finding.resource for finding in findings} - {None}) == failures
         report = build_report(data, findings, version="0")
         for name in ("failure_groups", "findings", "fail_counts"):

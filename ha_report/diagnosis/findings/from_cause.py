@@ -143,7 +143,7 @@ def completed(
         paths=_paths_of(cause, parts),
         defect=cause.defect,
         rules_out_slowness=cause.kind is CauseKind.ROW and not cause.longer_timeout_may_help,
-        was_told_to_stop=not cause.basis.names_cause and was_stopped_on_request(data, decision.trouble),
+        was_told_to_stop=_was_told_to_stop(data, decision),
         tested=tuple(tested),
         quoted_messages=_messages_in_cause(decision, parts),
     )
@@ -163,6 +163,12 @@ def completed(
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),
         parts=parts,
     )
+
+
+def _was_told_to_stop(data: ClusterData, decision: Decision) -> bool:
+    """Say whether a request to stop is all that is known.  Of a failure that was not investigated, no log is read."""
+    is_investigated = not decision.trouble.is_state
+    return is_investigated and not decision.cause.basis.names_cause and was_stopped_on_request(data, decision.trouble)
 
 
 def _paths_of(cause: Cause, parts: Sequence[Part]) -> tuple[str, ...]:

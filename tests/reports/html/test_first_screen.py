@@ -220,10 +220,21 @@ def test_the_choices_of_a_step_are_lettered(case):
     assert choices == ["a. If it is a typo, correct it.", "b. If it is right, connect the node."]
 
 
-def test_a_change_is_a_row_among_the_events_and_takes_no_number(tmp_path):
+def test_a_job_before_the_failure_is_a_row_among_the_events_and_takes_no_number(tmp_path):
+    (tmp_path / "messages").write_text(
+        "Jan  7 02:01:35 oak systemd[1]: Starting billing.service - Billing API...\n"
+        "Jan  7 02:01:35 oak systemd[1]: Started billing.service - Billing API.\n"
+        "Jan  7 02:01:37 oak pacemaker-controld[96]:  notice: Result of start operation for billing on oak: error\n"
+    )
+    with data_of(tmp_path) as data:
+        report = Diagnosed(tmp_path, data).report
+    assert [event.number for event in first_panel(report).events][:2] == [None, 1]
+
+
+def test_a_persons_command_is_a_numbered_event(tmp_path):
     log = start(0) + sudo(90, "systemctl stop web") + result(100, "monitor", 7) + stop(101) + start(102)
     (tmp_path / "messages").write_text(log)
     with data_of(tmp_path) as data:
         report = Diagnosed(tmp_path, data).report
-    assert [event.number for event in first_panel(report).events][:2] == [None, 1]
+    assert [event.number for event in first_panel(report).events][:2] == [1, 2]
     assert "systemctl stop web" in texts_in(verdict_of(report), "what")[0]

@@ -58,4 +58,4 @@ def test_an_incident_has_one_word():
         messages = [("".join(message.id), "".join(message.string)) for message in read_mo(file)]
     on_incidents = {text for english, text in messages if re.search(r"(?i)(?<![-{(])\bincidents?\b", english)}
     other_words = {text for text in on_incidents if "障害" in text and "インシデント" not in text}
-    assert other_words == {"障害報告書"}  # the usual name of that document
+    assert other_words == {"障害報告書", "{subject}の障害報告書"}  # the usual name of that document
