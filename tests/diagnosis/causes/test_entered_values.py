@@ -55,7 +55,8 @@ def settings(finding):
 def test_the_first_step_undoes_the_change(failed_after, before, after, undone):
     finding = failed_after(before, after, "it sulks at tael")
     assert settings(finding) == undone
-    assert finding.steps[0].sentence.startswith(("Undo the change: set color of web", "Undo the change: remove color"))
+    clause = "set color of web back to its earlier value" if undone["color"] else "remove color from web"
+    assert finding.steps[0].sentence == f"Undo the change: {clause}:"
     assert "color" in finding.headline
 
 
