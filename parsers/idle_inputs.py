@@ -1,8 +1,8 @@
 """Leaves the scheduler inputs unopened that add nothing to the logs.  A node keeps 4,000, and each takes 8 ms to read.
 
 An input is idle if the logs of all nodes cover its transition, show only routine around it, and the inputs on both
-sides have its configuration.  The first and the latest inputs of a node are never idle.  Nor is any input if the logs
-omit changes of node attributes: an attribute may be the only thing that labels a password, which must then be masked.
+sides have its configuration.  The first and the latest inputs of a node are never idle.  Nor is one from before the logs
+that record node attributes: an attribute may be the only thing that labels a password, which must then be masked.
 """
 
 from bisect import bisect_left
@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from itertools import pairwise
 
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import IDLE_INPUT, Event
 from ha_report.cluster.time_tolerances import ONE_COLLECTION, SCHEDULER_RUN
@@ -37,9 +38,9 @@ def open_newest_inputs(files: Iterable[BundleFile]) -> None:
 def open_needed_inputs(files: Sequence[BundleFile], events: Sequence[Event]) -> None:
     """Open those of the unopened `files` that are not idle by the `events` of all logs."""
     notable_us = sorted(_notable_times(events))
-    logs_attributes = any(event.kind == "attribute-changed" for event in events)
+    attributes_from_us = _begin_of_attribute_logs(events)
     for inputs in _unopened_by_folder(files):
-        idle = _idle_inputs(inputs, events, notable_us) if logs_attributes else set()
+        idle = _idle_inputs(inputs, events, notable_us, attributes_from_us)
         for file in inputs:
             if file not in idle:
                 open_scheduler_input(file)
@@ -73,13 +74,22 @@ def _notable_times(events: Iterable[Event]) -> Iterator[int]:
         yield event.time_us
 
 
-def _idle_inputs(inputs: Sequence[BundleFile], events: Sequence[Event], notable_us: Sequence[int]) -> set[BundleFile]:
+def _begin_of_attribute_logs(events: Sequence[Event]) -> int:
+    """Return when the first log begins that records node attributes.  The syslog of older Pacemakers does not."""
+    files = {event.file for event in events if event.kind == "attribute-changed"}
+    return min((event.time_us for event in events if event.time_us and event.file in files), default=END_OF_TIME)
+
+
+def _idle_inputs(
+    inputs: Sequence[BundleFile], events: Sequence[Event], notable_us: Sequence[int], attributes_from_us: int
+) -> set[BundleFile]:
     """Return the idle ones among the `inputs` of one node."""
     times = logged_times(inputs, events)
     logged = sorted(times, key=times.__getitem__)
     if len(logged) <= LATEST_INPUTS:
         return set()
     begin_us, end_us = _period_of_all_logs(nodes_in(logged[0]) | nodes_in(logged[-1]), events)
+    begin_us = max(begin_us, attributes_from_us)
 
     @cache
     def version(index: int) -> list[str] | None:

@@ -137,6 +137,20 @@ def test_a_secret_in_a_node_attribute_of_an_idle_time_is_masked(bundle, tmp_path
         assert word not in text
 
 
+def test_a_secret_from_before_the_only_log_that_records_attributes_is_masked(bundle):
+    """Older Pacemakers log attributes only in pacemaker.log, which may be rotated sooner than the syslog."""
+    word = "Zq7-hunter-xK2"
+    replace_input(bundle, 60, text_of(60, [("db-password", word)]))
+    refusal = (
+        line(COUNT, "red", "Dummy(app)[7]", f"ERROR: {word} was refused"),
+        result(COUNT, "red", "monitor", "error"),
+    )
+    (bundle / "red/messages").write_text("".join((*red_log(attributes=()), *refusal)))
+    (bundle / "red/pacemaker.log").write_text(attribute(70, "load", 70))
+    assert "****** was refused" in printed("show", bundle)
+    assert numbers_read(bundle) == NEEDED | set(range(1, 71))
+
+
 def test_inputs_from_before_the_log_of_another_node_are_read(bundle):
     write_blue_log(bundle, first=30)
     assert numbers_read(bundle) == NEEDED | set(range(1, 31))
