@@ -199,10 +199,13 @@ def _refuse_existing_output(source: Path, out: Path, pseudonyms: Pseudonyms | No
 
 
 def _is_unchanged_copy(folder: Path) -> bool:
-    """Return whether `folder` has a redaction record, which is written last, and no file that is newer."""
+    """Return whether `folder` has a redaction record, which is written last, and nothing that is newer.
+
+    The files of a directory that was moved into it are older, but that directory is not.
+    """
     try:
         written_ns = (folder / RECORD).stat().st_ctime_ns
-        return all(path.lstat().st_ctime_ns <= written_ns for path in folder.rglob("*") if not path.is_dir())
+        return all(path.lstat().st_ctime_ns <= written_ns for path in folder.rglob("*"))
     except OSError:
         return False
 

@@ -182,5 +182,16 @@ def test_redact_replaces_neither_its_source_nor_a_directory_with_other_files(out
     assert {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()} == files
 
 
+def test_redact_keeps_a_directory_that_was_moved_into_its_copy():
+    Path("notes").mkdir()
+    Path("notes/calls.txt").write_text(NOTE)
+    run("redact", "bundle", "clean")
+    Path("notes").rename("clean/notes")
+    while not is_newer("clean/notes", "clean/redaction.json"):
+        Path("clean/notes").touch()
+    assert run("redact", "bundle", "clean", "--force").exit_code == 1
+    assert Path("clean/notes/calls.txt").read_text() == NOTE
+
+
 def is_newer(path, other):
     return Path(path).stat().st_ctime_ns > Path(other).stat().st_ctime_ns
