@@ -50,7 +50,7 @@ def test_only_a_large_set_becomes_one_finding(tmp_path: Path, count: int, findin
 def test_the_answer_fits_on_one_screen_and_restores_all(tmp_path: Path, kind: str) -> None:
     text = printed("show", status(tmp_path, kind=kind))
     assert len(text.splitlines()) <= 40
-    assert "and 37 more failed in the same way as r_0" in unwrapped(text)
+    assert "and 37 more failed in the same way as r_0." in unwrapped(text)
     assert "and 37 more what you did for r_0" in unwrapped(text)
     assert CLEAN_UP_OF_ALL in text
 

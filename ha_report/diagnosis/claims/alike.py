@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import abbreviated_list
-from ha_report.common.translation import with_full_stop
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clean_up_step, same_for_others_step
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.claims.recurrences import MergedClaim, in_place_of
@@ -84,7 +84,7 @@ def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
     merged = merged._replace(claim=claim, steps=_steps_for_all(first, others, names))
     alike = failed_alike_sentence(abbreviated_list(names), str(first.resource))
     is_told = any(part.names_peers for part in first.wording.parts)
-    part = Part(Aspect.CAUSE, with_full_stop(alike), addition="" if is_told else None)
+    part = Part(Aspect.CAUSE, Phrase.joined((alike, "."), ""), addition="" if is_told else None)
     return merged.reworded(parts=(part, *first.wording.parts))
 
 
