@@ -151,12 +151,15 @@ class ServiceCluster(Cluster):
     def change_something(self) -> None:
         """Change a node attribute, and at times renew a monitor's result or edit a timeout."""
         app, draw = self.random.choice(self.apps), self.random.random()
-        self.attributes[self.places[app]][f"load-{app}"] = self.transition
+        node, name = self.places[app], f"load-{app}"
+        earlier = self.attributes[node].get(name, "(unset)")
+        self.attributes[node][name] = self.transition
+        self.log(self.dc, "pacemaker-attrd[94]", f" notice: Setting {name}[{node}]: {earlier} -> {self.transition}")
         if draw < 0.05:
             self.epoch += 1
             self.timeouts[app] += 1
         elif draw < 0.5:
-            self._record(app, self.places[app], f"monitor_{MONITOR_MS}", "monitor", 0)
+            self._record(app, node, f"monitor_{MONITOR_MS}", "monitor", 0)
 
     def _save_input(self) -> None:
         path = self.folder / self.dc / f"pengine/pe-input-{self.transition}.bz2"
