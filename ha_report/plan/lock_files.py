@@ -9,10 +9,9 @@ from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.translation import Phrase
 from ha_report.copies.states import latest_primary
 from ha_report.diagnosis.advice.locked_copies import locked_copies, locked_standby_nodes, unlocks
-from ha_report.diagnosis.advice.nodes import node_command
+from ha_report.diagnosis.advice.nodes import end_standby_step
 from ha_report.diagnosis.advice.repair_by_hand import UNLOCK_PRIMARY, keep_lock, unlock_last_primary
 from ha_report.plan.before_starts import before_first_start
 from ha_report.results.step import Step, Steps
@@ -39,8 +38,7 @@ def steps_to_end_locked_standbys(data: ClusterData, steps: Iterable[Step]) -> It
     """
     actions = {*step.actions for step in steps}
     for node in locked_standby_nodes(data):
-        sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
-        ending = Step.run(sentence, *node_command(data, "unstandby", node))
+        ending = end_standby_step(data, node)
         if actions.isdisjoint(ending.actions):
             yield ending
 

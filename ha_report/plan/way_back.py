@@ -97,8 +97,7 @@ class ClosedNodes:
     def _step_to_end(self, closing: Hold, node: str) -> Step:
         if closing.resource:
             return step_to_lift_own_ban(self._data, closing.resource, node)
-        sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
-        return Step.run(sentence, *advice.node_command(self._data, "unstandby", node))
+        return advice.end_standby_step(self._data, node)
 
     def has_cause_that_moves(self) -> bool:
         """Say whether a cause would follow the service to any node."""

@@ -63,6 +63,7 @@ from ha_report.diagnosis.advice.nodes import (
     SHOW_TICKETS,
     copy_corosync_files,
     delete_attribute,
+    end_standby_step,
     grant_ticket,
     lost_node_steps,
     node_command,

@@ -303,6 +303,12 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
     return (deletion,)
 
 
+def end_standby_step(data: ClusterData, node: str) -> Step:
+    """Return the step that takes `node` out of standby."""
+    sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
+    return Step.run(sentence, *node_command(data, "unstandby", node))
+
+
 def _values_by_settings(data: ClusterData, node: str, attribute: str) -> tuple[str | None, str | None]:
     """Return the permanent and the transient value of the `attribute` standby or maintenance of `node`."""
     setting = settings_of(data).setting(SettingKey(NODE_MODES[attribute], node=node))

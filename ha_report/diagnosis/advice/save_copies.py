@@ -18,7 +18,7 @@ from ha_report.copies.setbacks import endangered_copies
 from ha_report.diagnosis.advice.command_template import plain
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
-from ha_report.diagnosis.advice.nodes import node_command
+from ha_report.diagnosis.advice.nodes import end_standby_step, node_command
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up
 from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.incidents.present_state import present_state
@@ -102,9 +102,7 @@ def _steps_to_end_standby(data: ClusterData, steps: Steps) -> Iterator[Step]:
     actions = {*command.actions for command in commands_in(steps)}
     may_start_any = any(action.verb is Verb.SITE_COMMAND for action in actions)
     for node in dict.fromkeys(node for _, node in endangered_copies(data)):
-        ending = Step.run(
-            Phrase("Take {node} out of standby when it is ready:", node=node), *node_command(data, "unstandby", node)
-        )
+        ending = end_standby_step(data, node)
         is_started = Action(Verb.START_NODE, node=node) in actions or may_start_any
         if is_started and _rejoins_at_boot(data, node) and actions.isdisjoint(ending.actions):
             yield ending

@@ -16,7 +16,7 @@ from ha_report.copies.states import copy_proof, erased_primary, latest_primary, 
 from ha_report.diagnosis.advice import (
     clean_up_step,
     cleanup,
-    node_command,
+    end_standby_step,
     start_cluster,
     unlock_postgresql,
     watch_attributes,
@@ -150,8 +150,7 @@ def steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator
         sentence = Phrase("Switch {node} on if it is off, and start the cluster there:", node=node)
         steps.append(Step.run(sentence, start_cluster(data).on(node)))
     if is_put_in_standby(data, node):
-        sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
-        steps.append(Step.run(sentence, *node_command(data, "unstandby", node)))
+        steps.append(end_standby_step(data, node))
     if _recorded_failure(data, resource, node):
         steps.append(clean_up_step(cleanup(data, resource, node)))
     if not steps and (blocking := promotion_obstacles(data, resource)):

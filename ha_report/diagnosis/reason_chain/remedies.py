@@ -19,6 +19,7 @@ from ha_report.diagnosis.advice import (
     confirm_off,
     constraints_of,
     delete_attribute,
+    end_standby_step,
     fencing_history,
     for_this_cluster,
     grant_ticket,
@@ -152,8 +153,7 @@ def _start_node_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 
 def _end_standby_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
-    sentence = Phrase("Take {node} out of standby when it is ready:", node=_node(reason))
-    yield Step.run(sentence, *node_command(data, "unstandby", _node(reason)))
+    yield end_standby_step(data, _node(reason))
 
 
 def _health_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:

@@ -16,8 +16,8 @@ from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     cluster_daemons,
+    end_standby_step,
     fencing_history,
-    node_command,
     start_cluster,
     status_check,
     system,
@@ -84,9 +84,7 @@ def _restart_steps(data: ClusterData, node: str | None) -> Iterator[Step]:
 
 def _steps_to_end_standby(data: ClusterData, node: str) -> Iterator[Step]:
     if is_put_in_standby(data, node):
-        yield Step.run(
-            Phrase("Take {node} out of standby when it is ready:", node=node), *node_command(data, "unstandby", node)
-        )
+        yield end_standby_step(data, node)
 
 
 def _steps_to_delay_corosync(data: ClusterData) -> Iterator[Step]:

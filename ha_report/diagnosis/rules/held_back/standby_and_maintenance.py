@@ -12,7 +12,7 @@ from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import clean_up_step, cleanup, node_command, set_property
+from ha_report.diagnosis.advice import clean_up_step, cleanup, end_standby_step, node_command, set_property
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
@@ -98,9 +98,9 @@ def _steps_to_end_standby(data: ClusterData, node: str, *, by_failure: bool) -> 
             "There is no spare node while {node} is in standby. If that was meant to be temporary, bring it back online:",
             node=node,
         )
+        yield Step.run(sentence, *node_command(data, "unstandby", node))
     else:
-        sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
-    yield Step.run(sentence, *node_command(data, "unstandby", node))
+        yield end_standby_step(data, node)
 
 
 def _standby_attribute_line(data: ClusterData, node: str) -> tuple[Evidence, ...]:
