@@ -32,9 +32,12 @@ def with_account(
         links = []
     best = set(map(_key_of, main_links(links, MAX_DETAILED)))
     origins = [link for link in _origin_links(data, circumstances) if link.time.time_us]
+    standing = {*event.link.statement.facts for event in chronicle.events if event.link.time.time_us is None}
     events = []
     for event in _merged(data, chronicle.events, links):
         marked = event._replace(restates_origin=any(_restates(event.link, origin) for origin in origins))
+        if marked.restates_origin and event.link.time.time_us and standing.issuperset(event.link.statement.facts):
+            marked = marked._replace(rank=Rank.MINOR)  # other rows say when it arose, and that it still stands
         events.append(_raised(marked, Rank.DETAIL) if _key_of(event.link) in best else marked)
     for origin in origins:
         add_origin(data, events, origin, Rank.DETAIL)

@@ -130,3 +130,14 @@ def test_work_on_another_service_before_a_reboot_is_no_event():
     assert "postgresql.conf" in texts
     assert "reports.crm" not in texts
     assert "app-pool" not in texts
+
+
+@pytest.mark.long
+def test_a_ban_has_no_third_row_between_its_failure_and_its_present_state():
+    folder = ROOT / "tests/data/recorded/history-10411/in"
+    with data_of(folder) as data:
+        report = Diagnosed(folder, data).report
+        assert not list(flaws_of(data, report))
+    texts = [link.statement.text for link in report.answer.events]
+    assert texts[0] == "shop failed to start on node02"
+    assert [text for text in texts if "banned" in text] == ["shop is banned from node02 until the failures are cleared"]
