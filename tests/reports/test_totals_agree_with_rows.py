@@ -86,3 +86,13 @@ def test_a_range_that_spans_the_whole_period_is_not_rounded_past_it(tmp_path):
     failure = result(5609, "web", "monitor", "not running"), result(5610, "web", "stop", "ok")
     text = listed(tmp_path, result(0, "web", "start", "ok"), *failure, result(5611, "web", "start", "ok"))
     assert "web 1 2 s–93.6 min not known 93.6 min" in text
+
+
+@pytest.mark.parametrize(("interval", "total"), [("10s", "web 0 100%"), ("0", "web 0 not known not known")])
+def test_a_service_that_no_monitor_checks_is_not_fully_available(tmp_path, interval, total):
+    files = {
+        "node01/syslog": result(0, "web", "start", "ok") + line(600, " notice: Idle", "pacemaker-controld"),
+        "node01/crm_mon.txt": "Online: [ node01 ]\n\n web\t(ocf::heartbeat:apache):\tStarted node01\n",
+        "node01/crm.txt": f"node 1: node01\nprimitive web ocf:heartbeat:apache op monitor interval={interval}\n",
+    }
+    assert total in unwrapped(wide_list(write_bundle(tmp_path, files)))

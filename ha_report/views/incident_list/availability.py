@@ -13,6 +13,7 @@ from ha_report.common.time_spans import SpanUs
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.monitor_records import running_without_monitor
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of
 from ha_report.incidents.segments.of_services import service_segments
 from ha_report.incidents.service_downtime import services_without_downtime
@@ -54,6 +55,7 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         if outage.end is None:
             outages.setdefault(outage.service, []).append(outage)
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
+    unmonitored = set(running_without_monitor(data))
     rows = []
     for service in services_of(data):
         segments = clipped(service_segments(data, service), period)
@@ -62,6 +64,8 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         failures = unmeasured.get(service.name, [])
         if failures:
             row = _without_upper_bounds(row, is_in_unseen_time=_are_unseen(row, failures))
+        if not unmonitored.isdisjoint(service.resources):
+            row = _without_upper_bounds(row, is_in_unseen_time=False)
         rows.append(row._replace(incidents=incident_counts[service.name] + len(failures)))
     return sorted(rows, key=_possible_downtime_us, reverse=True)
 
@@ -172,7 +176,7 @@ def _are_unseen(row: ServiceAvailability, periods: Sequence[SpanUs]) -> bool:
 
 
 def _without_upper_bounds(row: ServiceAvailability, *, is_in_unseen_time: bool) -> ServiceAvailability:
-    """Return the totals of a service that failed, although the files show no outage.
+    """Return the totals of a service that may have had an outage which the files do not show.
 
     The bounds that count all unseen time as downtime still hold for a failure in that time.
     """
