@@ -45,6 +45,8 @@ from ha_report.incidents.segments.model import (
 from ha_report.incidents.service_labels import service_labels
 from ha_report.incidents.trouble_pieces import onset_us
 
+_MERE_FRACTION = 0.1
+
 
 @per_cluster
 def service_outages(data: ClusterData) -> list[ServiceOutage]:
@@ -189,6 +191,8 @@ def _measured(
         candidates = tuple(_perhaps_planned_until(candidates, unexplained_us))
     segments = clipped(overlay(candidates), (START_OF_TIME, _end_of_files_us(data, whole)))
     least_us, most_us = downtime_of(segments)
+    if _is_only_restart_after_loss(whole, least_us):
+        least_us = 0
     elapsed = length = Bounds(least_us, whole.length.latest_us)
     has_close_bounds = data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin)
     if whole.lasts and has_close_bounds:
@@ -213,6 +217,15 @@ def _measured(
         seen_from_us=seen.earliest_us,
         seen_until_us=seen.latest_us,
     )
+
+
+def _is_only_restart_after_loss(whole: Fact, least_us: int) -> bool:
+    """Say whether `least_us` is a mere fraction of the outage `whole`, as the lost node may have served until it was fenced.
+
+    Such a node is usually dead, so this bound would suggest a brief outage where there was a long one.
+    """
+    most_us = whole.length.latest_us
+    return whole.stop_cause is StopCause.LOST_NODE and most_us is not None and least_us < most_us * _MERE_FRACTION
 
 
 def _since(data: ClusterData, counted: Sequence[Fact]) -> Bounds | None:

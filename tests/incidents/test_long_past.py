@@ -79,11 +79,18 @@ def test_a_count_that_is_logged_again_after_a_split_is_no_new_failure(read):
     assert not failures_at(data, "web", "blue")
 
 
-@pytest.mark.parametrize(("signs_of_life", "least"), [((), 42), ((result(130, "monitor", node="blue"),), 2)])
-def test_the_services_of_a_fenced_node_are_down_from_when_it_went_silent(read, signs_of_life, least):
+@pytest.mark.parametrize(
+    ("own_lines", "least"),
+    [
+        pytest.param([result(1.5, "start", node="blue")], 42, id="its log falls silent"),
+        pytest.param([result(1.5, "start", node="blue"), result(130, "monitor", node="blue")], 2, id="it lives on"),
+        pytest.param([], 0, id="its log is missing"),
+    ],
+)
+def test_the_services_of_a_fenced_node_are_down_from_when_its_own_log_fell_silent(read, own_lines, least):
     started = transition_ended(0), request(1, "start", "blue"), transition_ended(2)
     silent = corosync(100, "red", "[TOTEM ] A processor failed, forming new configuration."), lost(105, "blue")
-    data = read(*started, *silent, *signs_of_life, fenced(140, "blue"), start(142), files=ON_RED)
+    data = read(*started, *own_lines[:1], *silent, *own_lines[1:], fenced(140, "blue"), start(142), files=ON_RED)
     assert lengths(data)[0][0] == least
 
 

@@ -395,7 +395,7 @@ def _halt_bounds(data: ClusterData, absence: Absence, begin: Bounds) -> Bounds:
     If the node crashed, or ran until it was fenced, they stopped as the absence began. Otherwise they may have run on
     until a successful fencing or the next boot. Without either, there is no upper bound.
 
-    A node that went silent and then had to be fenced counts as crashed, unless a line shows that it lived on.
+    A node that went silent and then had to be fenced counts as crashed if its own log fell silent, too.
     """
     if absence.onset in (*_CRASH_ONSETS, Onset.FENCED) or _was_silent_until_fenced(data, absence, begin):
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
@@ -411,12 +411,15 @@ def _halt_bounds(data: ClusterData, absence: Absence, begin: Bounds) -> Bounds:
 
 
 def _was_silent_until_fenced(data: ClusterData, absence: Absence, begin: Bounds) -> bool:
-    """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`.
+    """Say whether the node of `absence` was lost and fenced, and its own log shows no life after `begin`.
 
-    A node whose daemons logged their exit has lost only the cluster, and kept its services.  So may one whose corosync
-    woke up again; whether its whole machine was frozen is for `frozen_nodes.py` to say.
+    To its peers, a node that is cut off looks like a dead one, so their logs alone do not tell.  A node whose daemons
+    logged their exit has lost only the cluster, and kept its services.  So may one whose corosync woke up again;
+    whether its whole machine was frozen is for `frozen_nodes.py` to say.
     """
     if absence.onset is not Onset.LOST or absence.fenced is None or begin.latest_us is None:
+        return False
+    if not coverage_of(data).covers(absence.node, begin.latest_us, begin.latest_us):
         return False
     exits = logged_by(
         data, absence.node, begin.earliest_us or START_OF_TIME, absence.fenced.end_us, *_EXIT_KINDS, "process-paused"
