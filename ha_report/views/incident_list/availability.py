@@ -62,10 +62,9 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         row = _totals(data, service.name, segments, has_work=has_work)
         row = _as_open_as_its_rows(row, outages.get(service.name, ()), period)
         failures = unmeasured.get(service.name, [])
-        if failures:
-            row = _without_upper_bounds(row, is_in_unseen_time=_are_unseen(row, failures))
-        if not unmonitored.isdisjoint(service.resources):
-            row = _without_upper_bounds(row, is_in_unseen_time=False)
+        is_monitored = unmonitored.isdisjoint(service.resources)
+        if failures or not is_monitored:
+            row = _without_upper_bounds(row, is_in_unseen_time=is_monitored and _are_unseen(row, failures))
         rows.append(row._replace(incidents=incident_counts[service.name] + len(failures)))
     return sorted(rows, key=_possible_downtime_us, reverse=True)
 
