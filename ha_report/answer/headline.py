@@ -45,7 +45,8 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
     account = account_of(data, incident, subject.findings, course_of(data, incident))
     if not account.circumstances.planned_stop:
         return headline
-    return headline._replace(missing_spare=chain_of(data, incident, account).fault.text)
+    missing_spare = chain_of(data, incident, account).fault.text
+    return headline._replace(sentence=headline.sentence if finding else missing_spare, missing_spare=missing_spare)
 
 
 def _headline_without_finding(data: ClusterData, incident: Incident) -> Headline:
