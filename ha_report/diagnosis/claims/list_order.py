@@ -69,10 +69,18 @@ def rank_of_claim(data: ClusterData, finding: Finding, rule: Rule) -> Rank:
 
 
 def _later_incidents(data: ClusterData, finding: Finding) -> int:
-    """Count the incidents after that of a claim.  A fence device that worked again at once yields to all."""
+    """Count the incidents after that of a claim.
+
+    A fence device that worked again at once yields to all.  So does an unexplained error that took nothing down, if
+    another incident did.
+    """
     facts = [fact_with_id(data, each) for each in finding.claim.failures]
     is_lapse = bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
-    return len(incidents_of(data)) - (0 if is_lapse else max(finding.links.incidents, default=0))
+    incidents = incidents_of(data)
+    is_harmless = bool(facts) and not any(each.outages for each in incidents_about(data, finding))
+    if is_lapse or (is_harmless and finding.claim.lacks_cause and any(each.outages for each in incidents)):
+        return len(incidents)
+    return len(incidents) - max(finding.links.incidents, default=0)
 
 
 def _counts_as_notice(data: ClusterData, finding: Finding) -> bool:
