@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.model.core import base_name
 from ha_report.common.translation import Phrase
 from ha_report.copies.hana_replication import HanaDatabase, HanaSite
 from ha_report.copies.model import Copy
@@ -64,7 +66,8 @@ def steps_without_primary(data: ClusterData, resource: str, secondary: Copy, for
         )
     else:
         yield Step(Phrase("Repair HANA on {node|the former primary}, as it has the latest data.", node=former))
-        yield clean_up_step(cleanup(data, resource, former))
+        if former or base_name(resource) in failed_by_resource(data):
+            yield clean_up_step(cleanup(data, resource, former))
     yield Step.caution(
         Phrase(
             "Do not force a takeover unless that site is lost for good and is switched off: all changes that {node} has not"

@@ -143,7 +143,9 @@ def copy_corosync_files(data: ClusterData, source: str, target: str, *, only_key
 def grant_ticket(data: ClusterData, ticket: str) -> Iterator[Step]:
     """Yield the step to grant a ticket to a site, with a warning: with the ticket on two sites, services would run twice."""
     is_granted = {row.name: row.is_granted for snapshot in data.snapshots for row in snapshot.tickets}
-    if not ticket or is_granted.get(ticket):
+    has_booth = any(agent_type(row.agent) == "booth-site" for row in configured_resources(data))
+    may_be_elsewhere = has_booth and latest_cib(data) is None  # only the CIB shows whether another site holds it
+    if not ticket or is_granted.get(ticket) or may_be_elsewhere:
         yield Step.search(Phrase("Check which tickets this site has:"), SHOW_TICKETS)
         return
     action = Action(Verb.GRANT_TICKET, name=ticket)
@@ -157,7 +159,6 @@ def grant_ticket(data: ClusterData, ticket: str) -> Iterator[Step]:
         ),
         cluster_command(f"crm_ticket --ticket {quote(ticket)} --grant --force", action, "destroys"),
     )
-    has_booth = any(agent_type(row.agent) == "booth-site" for row in configured_resources(data))
     yield with_booth if has_booth else with_booth.or_else(by_hand)
 
 

@@ -232,7 +232,19 @@ def test_a_ticket_is_not_granted_by_hand_where_booth_runs(agent, is_forced):
     assert any("--force" in command.text for command in step.all_commands) is is_forced
 
 
-@pytest.mark.parametrize(("nodes", "former", "is_started"), [(BLUE_OFFLINE, "blue", True), ("Online: [ red blue ]", "blue", False), (BLUE_OFFLINE, None, False)])  # fmt: skip
+def test_no_failure_of_hana_is_cleared_unless_one_is_known():
+    with cluster_of({"crm_mon.txt": status(nodes=BLUE_OFFLINE)}) as data:
+        repair, caution = hana.steps_without_primary(data, "hana", Copy("red"), None)
+    assert repair.sentence.startswith("Repair HANA on the former primary")
+    assert not texts([repair, caution])
+
+
+def test_booth_is_not_asked_for_a_ticket_that_another_site_may_hold():
+    with cluster_of({}, "primitive site ocf:pacemaker:booth-site") as data:
+        assert [each.effect for step in grant_ticket(data, "east") for each in step.commands] == ["reads"]
+
+
+@pytest.mark.parametrize(("nodes", "former", "is_started"), [(BLUE_OFFLINE, "blue", True), ("Online: [ red blue ]", "blue", False)])  # fmt: skip
 def test_the_former_primary_of_hana_is_brought_back_and_no_takeover_is_forced(nodes, former, is_started):
     with cluster_of({"crm_mon.txt": status(nodes=nodes)}) as data:
         steps = list(hana.steps_without_primary(data, "hana", Copy("red"), former))
