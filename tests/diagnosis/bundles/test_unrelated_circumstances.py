@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
+from ha_report.knowledge.actions import Verb
 from ha_report.results.claim import Basis
 from ha_report.results.step import commands_in
 from tests.support.all_cases import FIELD, sampled_cases
@@ -70,4 +71,5 @@ def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     rewrite(folder, (*logs, *statuses), lambda text: REASON.sub("", OF_SERVICE.sub("", text)))
     first = next(each for each in diagnosed(folder) if each.rule != "fenced-alive")  # that rests on the cluster's words
     changing = [step for step in commands(first) if step.effect != "reads" and step.side_effect not in OF_CHECKS]
+    changing = [step for step in changing if step.action.verb is not Verb.START_NODE]  # a fenced node has to come back
     assert [step for step in changing if not step.line.startswith(("$ crm", "$ pcs", "$ cibadmin"))] == []
