@@ -107,7 +107,7 @@ def tree(portable_folder: Path, root: Path) -> Path:
     (library / "README.txt").unlink(missing_ok=True)  # says how to install the tarball
     (root / "usr/bin").mkdir()
     for name, page in man_pages().items():
-        write(root / f"usr/share/man/man1/{name}.1.gz", gzip.compress(page.encode(), mtime=0))
+        write(root / f"usr/share/man/man1/{name}.1.gz", _gzipped(page.encode()))
     for shell, place in COMPLETIONS.items():
         completion = get_completion_class(shell)
         assert completion  # click knows these shells
@@ -152,8 +152,8 @@ def _add_debian_documents(files: Path, version: str) -> None:
     folder = files / "usr/share/doc/ha-report"
     date = formatdate(float(os.environ.get("SOURCE_DATE_EPOCH") or time.time()))
     changelog = CHANGELOG.format(version=sortable(version), maintainer=MAINTAINER, date=date)
-    write(folder / "changelog.gz", gzip.compress(changelog.encode(), mtime=0))
-    write(folder / "NEWS.gz", gzip.compress((ROOT / "CHANGELOG.md").read_bytes(), mtime=0))
+    write(folder / "changelog.gz", _gzipped(changelog.encode()))
+    write(folder / "NEWS.gz", _gzipped((ROOT / "CHANGELOG.md").read_bytes()))
     write(folder / "copyright", (DEBIAN_FILES / "copyright").read_bytes())
     write(files / "usr/share/lintian/overrides/ha-report", (DEBIAN_FILES / "lintian-overrides").read_bytes())
 
@@ -194,3 +194,8 @@ def build_rpm(files: Path, version: str, dist: Path) -> Path:
 def output(*command: object) -> str:
     """Return what a command prints."""
     return subprocess.run(list(map(str, command)), check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+def _gzipped(content: bytes) -> bytes:
+    """Return `content` at gzip's highest level, as Debian's policy (12.1, 12.3) asks for manuals and changelogs."""
+    return gzip.compress(content, compresslevel=9, mtime=0)
