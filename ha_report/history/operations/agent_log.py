@@ -72,14 +72,17 @@ def is_of_other_operation(data: ClusterData, message: Source, operation: FailedO
 
     - `message` is above the result of `operation`: it does if another result lies between the two.
     - `message` is below that result: it does if a step of another operation lies between the two.
-    - The file lacks that result: it does if it stands between the request and the result of another operation.
+    - The file lacks that result: it does if it stands between the request and the result of another operation, or
+      if the file ends in another operation that was requested after the failure had been reported.
 
     In the first and the last case, a successful start before a failed monitor does not count as another operation.
     """
     steps = _local_steps(data, base_name(operation.resource)).get((operation.node, message.file), [])
-    reports = (Source(*source) for source in operation.sources)
-    report = min((each for each in reports if each.file == message.file and _has_line(steps, each.line)), default=None)
+    reports = [Source(file, line) for file, line in operation.sources if file == message.file]
+    report = min((each for each in reports if _has_line(steps, each.line)), default=None)
     if report is None:
+        if steps and reports and min(reports).line < steps[-1].line < message.line:
+            return steps[-1].rc is None and steps[-1].operation != operation.operation
         enclosing = _enclosing_result(steps, message.line)
         return (
             enclosing is not None
