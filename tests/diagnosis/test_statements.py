@@ -224,6 +224,17 @@ def test_a_sentence_names_the_file_that_the_node_has(show):
     assert "values in /etc/default/clustercheck" in show(files)
 
 
+def test_a_command_does_not_guess_the_file_of_the_galera_agent(show):
+    said = (
+        "ERROR: ERROR 4151 (HY000): Access denied, this account is locked",
+        "ERROR: Unable to retrieve wsrep_cluster_status, verify check_user 'probe' has permissions to view status",
+    )
+    log = "".join(agent(1, line, program="galera") for line in said) + result(2, "monitor", 1)
+    text = show({"red/messages": log}, "--all")
+    assert "FILE is /etc/sysconfig/clustercheck if that exists, or else /etc/default/clustercheck" in text
+    assert "MYSQL_USERNAME=root' <FILE>" in text
+
+
 @pytest.mark.parametrize(("parameters", "directory"), [("", "/var/db/sql"), ("params datadir=/srv/sql", "/srv/sql")])
 def test_a_step_names_the_directory_that_the_installed_agent_uses(show, parameters, directory):
     said = "ERROR: Unable to detect last known write sequence number"

@@ -11,7 +11,7 @@ from ha_report.knowledge.model import Symptom
 from ha_report.knowledge.row_steps import Advice
 
 _PATH = lazy_compile(r"/[\w./-]+")
-_DEFAULT_PATH = lazy_compile(r"\{(\w+)\|(/[\w./-]+)\}")
+_DEFAULT_PATH = lazy_compile(r"\{(\w+)\|(/[\w./-]+)(?: or /[\w./-]+)?\}")  # the second is for readers
 
 
 def real_paths(data: ClusterData, node: str | None, agent: str | None, symptom: Symptom) -> dict[str, str]:

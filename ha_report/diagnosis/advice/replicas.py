@@ -137,14 +137,14 @@ def alter_galera_account(data: ClusterData, resource: str, account: str, file: s
         use_account = databases.GALERA_CHECK_AS_BEFORE.fill(check_file=file).on(Place.EACH_NODE)
     borrows_root = is_down and account != "root"
     if borrows_root:
-        yield Step.run(
-            Phrase(
-                "The account can be changed only in a running server. If root logs in by its socket, as is MariaDB's"
-                " default, let the agent use root for now, and clear the failures:"
-            ),
-            *use_root,
-            cleanup(data, resource, None),
+        step = Phrase(
+            "The account can be changed only in a running server. If root logs in by its socket, as is MariaDB's"
+            " default, let the agent use root for now, and clear the failures:"
         )
+        if isinstance(file, Blank) and not has_parameter:
+            which = Phrase("FILE is /etc/sysconfig/clustercheck if that exists, or else /etc/default/clustercheck.")
+            step = Phrase.joined([which, step])
+        yield Step.run(step, *use_root, cleanup(data, resource, None))
     elif is_down:
         yield Step.run(
             Phrase("Set check_user and check_passwd to an account that can log in, and clear the failures:"),

@@ -134,7 +134,8 @@ def _call_advice(data: ClusterData, entry: Advice, names: _Names) -> Iterable[Co
         if value is None or not (value or may_be_empty):
             return ()
         is_value = is_last and entry.function != "delete_parameter"  # a parameter may really be called SID
-        is_example = value_blanks(template, names) if is_value else template == "NAME"
+        is_unknown_file = value == "FILE" and not needed_names(template, names)  # the default of "{name|FILE}"
+        is_example = value_blanks(template, names) if is_value else template == "NAME" or is_unknown_file
         has_blank = any(isinstance(names[name], Blank) for name in needed_names(template, names))
         values.append(Blank(value) if is_example or has_blank else value)
     result = getattr(advice, entry.function)(data, *values)
