@@ -166,8 +166,7 @@ def _was_stranded(data: ClusterData, work: Incident) -> bool:
 
 def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) -> Iterator[tuple[int, int]]:
     """Yield when a service had nowhere to run.  Without the DC's log, a long pause after a change counts as such."""
-    if work.request:
-        yield from _stops_without_node(data, outage, work.request)
+    yield from _stops_without_node(data, outage, work.request)
     first = outage.facts[0]
     follows_change = work.request is not None and work.request.kind is FactKind.CHANGED
     is_unrecorded = follows_change and decision_to_stop(data, first.resource, first.time_us) is None
@@ -178,14 +177,15 @@ def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) ->
             yield phase.longest.begin_us, phase.longest.end_us
 
 
-def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact) -> Iterator[tuple[int, int]]:
+def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact | None) -> Iterator[tuple[int, int]]:
     """Yield the stops for which the scheduler logged "due to node availability", as after a standby of the last node."""
+    is_for_resource = request is not None and request.resource
     for fact in outage.facts:
-        if request.resource and is_meant_to_stop(data, outage, request, order_of(fact)):
+        if is_for_resource and is_meant_to_stop(data, outage, request, order_of(fact)):
             continue  # it stopped with what was disabled; the phases show any wait after that
         restarted_us = fact.end.earliest_us if fact.end else None
         # No node could take it, or the request stopped something that it needs.
-        is_stranded = decision_to_strand(data, fact) or (request.resource and lost_prerequisite(data, fact))
+        is_stranded = decision_to_strand(data, fact) or (is_for_resource and lost_prerequisite(data, fact))
         if restarted_us and is_stranded:
             yield order_of(fact), restarted_us
 
