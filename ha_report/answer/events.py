@@ -13,6 +13,7 @@ from ha_report.common.phrases import abbreviated_list
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import ExplainedLink, IncidentAccount
 from ha_report.incidents.chain.model import Chain, ChainLink
+from ha_report.incidents.chain.of_findings import link_omits_quotation
 from ha_report.incidents.chronicle.build_chronicle import chronicle_of
 from ha_report.incidents.chronicle.focus import Focus
 from ha_report.incidents.chronicle.model import Chronicle
@@ -57,7 +58,7 @@ def chronicle_for(data: ClusterData, choice: Choice, causes: Causes, beside: Bes
         recorded_failures=own,
         failures_with_steps=[*failures_with_steps(data, block.steps) for block in blocks],
         shown_findings=causes.findings,
-        claims_in_notes={link.claim for link in beside.noted if link.claim is not None},
+        claims_in_notes=_claims_in_notes(beside),
         told_causes=_told_causes(causes, beside),
         facts_in_state={*line.facts for line in beside.state_lines if line.kind in ("bad", "doubtful")},
         facts_in_node_lines={*line.facts for line in node_lines},
@@ -69,6 +70,13 @@ def chronicle_for(data: ClusterData, choice: Choice, causes: Causes, beside: Bes
 
 def _account_of_unnoticed(outages: Sequence[ServiceOutage]) -> IncidentAccount | None:
     return IncidentAccount(tuple(map(ExplainedLink, outages[0].account))) if outages else None
+
+
+def _claims_in_notes(beside: Beside) -> set[int]:
+    """Return the numbers of the findings whose causes stand below the events.  A long quotation stays in its event."""
+    explained = beside.told.account.explained_links if beside.told else ()
+    unquoted = {finding.number for _, finding in explained if finding and link_omits_quotation(finding)}
+    return {link.claim for link in beside.noted if link.claim is not None and link.claim not in unquoted}
 
 
 def _told_causes(causes: Causes, beside: Beside) -> set[str]:

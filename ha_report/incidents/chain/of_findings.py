@@ -39,8 +39,13 @@ def links_on_changes(finding: Finding) -> list[ChainLink]:
     return links[-1:] if finding.is_explained else []
 
 
+def link_omits_quotation(finding: Finding) -> bool:
+    """Say whether the cause in `finding` is a quotation that is too long for its link."""
+    return finding.basis is Basis.QUOTED and len(finding.title) > _LONGEST_QUOTING_TEXT
+
+
 def _text(finding: Finding) -> str:
-    if finding.basis is Basis.QUOTED and len(finding.title) <= _LONGEST_QUOTING_TEXT:
+    if finding.basis is Basis.QUOTED and not link_omits_quotation(finding):
         return _with_speaker(finding)
     text = finding.wording.gist.with_failure or finding.headline
     if finding.wording.open_question == WHETHER_FAULT_CAUSED_IT:  # or the fault that was found would read as the reason
