@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, MONITOR_RUN
 from ha_report.common.time_spans import SpanUs, subtract_spans
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import words_in
@@ -74,7 +74,7 @@ def _last_onset(row: ServiceAvailability) -> SpanUs | None:
     """Return from when a service was last not known to run, and from when it was then certainly down."""
     last = list(row.spans[-1:])
     for span in reversed(row.spans[:-1]):
-        if span.end_us < last[-1].begin_us:
+        if last[-1].begin_us - span.end_us > MONITOR_RUN:  # a start that fails its first check brings nothing back
             break
         last.append(span)
     certain_us = next((span.begin_us for span in last if span.kind == "down"), None)

@@ -47,8 +47,9 @@ def test_a_carriage_return_in_the_proof_is_drawn_as_an_escape(case):
 
 @each_case(["busy_night/13-cron-file-in-way"])
 def test_nothing_is_called_missing_where_a_file_is_in_the_way(case):
-    assert "in place of its link" in case.report.headline.finding.cause
-    assert "missing" not in case.report.headline.finding.cause
+    finding = case.report.headline.finding
+    assert "/etc/cron.d/cache exists but is not a symbolic link" in finding.title
+    assert "missing" not in finding.title + finding.cause
 
 
 def reboot_of_red(second, seen=""):

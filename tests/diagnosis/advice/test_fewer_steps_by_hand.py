@@ -105,9 +105,10 @@ def test_an_address_that_nobody_has_gives_way_to_that_of_the_service(tmp_path, g
 
 @each_case(["field/busy/01-vip-no-subnet"])
 def test_the_address_that_was_probably_meant_is_named_but_cannot_be_pasted(case):
-    step = case.report.answer.plan[0]
+    step = case.report.answer.plan[0].alternatives[0]  # the first choice is to undo the change
     assert "10.20.31.60 may be a typo for 10.20.30.60" in step.sentence
-    assert all(command.blanks for command in step.commands)
+    [command] = step.commands
+    assert command.blanks
 
 
 @staged("node-frozen-typo-on-spare")

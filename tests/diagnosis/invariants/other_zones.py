@@ -9,7 +9,8 @@ _MONTH = "|".join(MONTH_NAMES)
 _WEEKDAY = r"(?P<weekday>(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?"
 _CLOCK = r"(?P<clock>[ \d]\d:\d\d:\d\d)(?P<fraction>[.,]\d+)?"
 _ISO = re.compile(
-    rf"{_WEEKDAY}(?P<year>20\d\d)(?P<dash>[-/])(?P<month>\d\d)[-/](?P<day>\d\d)(?P<gap>[T ]){_CLOCK}"
+    rf"{_WEEKDAY}(?P<year>20\d\d)(?P<dash>[-/])(?P<month>\d\d)[-/](?P<day>\d\d)"
+    rf"(?P<gap>[T ]|(?<=/\d\d)_){_CLOCK}"  # Heartbeat writes 2026/11/23_03:08:58
     r"(?P<zone>Z| UTC| GMT| ?\+00:?00)?"
 )
 _CTIME = re.compile(

@@ -46,6 +46,6 @@ def test_another_cause_or_figure_breaks_the_law(case):
     entry = case.report.main_incident
     [downtime] = entry.downtimes
     longer = downtime._replace(length=downtime.length._replace(latest_us=10**9))
-    chain = Chain((ChainLink(ChainRole.FAULT, "The disk is broken"),))
+    chain = Chain((ChainLink(ChainRole.FAULT, "The disk is broken"), *entry.chain.of_role(ChainRole.OBSTACLE)))
     other = entry._replace(chain=chain, downtimes=(longer,))
     assert len(list(differences_from_list(replace(case.report, incidents=(other,))))) == 3
