@@ -82,7 +82,7 @@ DIRECTIVE = lazy_compile(
 # A setting that is alone on its line may have any characters in its value.
 OWN_LINE = lazy_compile(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
 REST_OF_LINE = lazy_compile(
-    rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:;?[ \t]*(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
+    rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:(?:;[ \t]*)?(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
 )
 # In drbd.conf and named.conf, a line break is a blank.
 STATEMENT_BELOW = lazy_compile(rb"""[ \t]{0,64}\r?\n\s{0,200}"([^"\n]{1,400})"\s{0,64};""")
