@@ -11,7 +11,7 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.advice.undo.inverse import Inverse, inverse_of
-from ha_report.incidents.client_services import family_of, service_of
+from ha_report.incidents.client_services import family_of, service_name, service_of
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.suspect_edits import edits_behind_failures, edits_behind_stop, resources_affected_by
 from ha_report.knowledge.actions import Action, Verb
@@ -69,7 +69,9 @@ def _with_first_undo(
             return steps
         waiting = [name for name in down if name not in inverse.added]
         restored = _restored_by(data, step, edit, waiting, failed)
-        if restored and not _takes_down_others(data, step, inverse.added):
+        if not restored or _restores_fewer_services(data, steps, waiting, restored):
+            continue
+        if not _takes_down_others(data, step, inverse.added):
             return _placed(data, steps, step, restored)
     return steps
 
@@ -106,6 +108,16 @@ def _restored_by(
     return resources_affected_by(data, edit, down)
 
 
+def _restores_fewer_services(data: ClusterData, steps: Steps, down: Sequence[str], restored: Sequence[str]) -> bool:
+    """Say whether the repair of the `restored` resources also brings back another service, so an undo is no equal."""
+    repaired = {*step.restores for step in _restoring(steps, restored)}.intersection(down)
+    return not {service_name(data, name) for name in repaired} <= {service_name(data, name) for name in restored}
+
+
+def _restoring(steps: Steps, names: Sequence[str]) -> list[Step]:
+    return [step for step in steps if step.purpose is Purpose.RESTORE and not set(step.restores).isdisjoint(names)]
+
+
 def _takes_down_others(data: ClusterData, undo: Step, added: Collection[str]) -> bool:
     """Say whether `undo` would leave a working resource down, other than those that the edit has `added`."""
     before = certain_state(data)
@@ -129,7 +141,7 @@ def _placed(data: ClusterData, steps: Steps, undo: Step, restored: Sequence[str]
 
     It shares one step with a single repair. Several repairs follow it, each with the condition that the change stays.
     """
-    own = [step for step in steps if step.purpose is Purpose.RESTORE and not set(step.restores).isdisjoint(restored)]
+    own = _restoring(steps, restored)
     if not own:
         services = dict.fromkeys(service.name for name in restored if (service := service_of(data, name)))
         return replace(undo, purpose=Purpose.RESTORE, subject=listed(services), restores=tuple(restored)), *steps
