@@ -68,7 +68,8 @@ def _on_quiet_period(review: Review) -> Postmortem:
 def _on_trouble(review: Review) -> Postmortem:
     findings = review.chain_findings[:_MAX_FINDINGS]
     proposals = dict.fromkeys(safeguards_against(review.circumstances.hindrances))
-    proposals |= dict.fromkeys(text for finding in findings for text in proposals_for(finding))
+    causes = *findings, *review.causes_of_other_services
+    proposals |= dict.fromkeys(text for finding in causes for text in proposals_for(finding))
     timeline, remark = timeline_of(review)
     return Postmortem(
         title=title_of(review),

@@ -79,6 +79,13 @@ class Review:
         findings = self.report.headline.finding, *(finding for _, finding in self.report.answer.related_troubles)
         return [each for each in findings if each and (self.fault is None or each.number != self.fault.number)]
 
+    @property
+    def causes_of_other_services(self) -> list[Finding]:
+        """The known causes outside the chain that keep a service of this incident down."""
+        number = self.entry.number if self.entry else None
+        own = (each for each in self.lasting_troubles if number in each.links.incidents and each.claim.outages)
+        return [each for each in own if each.is_explained and each.number not in self.chain.claims]
+
     @cached_property
     def downtimes(self) -> list[ServiceOutage]:
         """The services in the list's rows, the one that was hit hardest first."""

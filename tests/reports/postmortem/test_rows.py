@@ -98,7 +98,7 @@ def test_a_service_that_runs_on_without_quorum_had_no_outage(tmp_path):
 @each_case(["busy_night/07-two-faults"])
 def test_the_known_cause_of_a_later_failure_is_told_and_gets_its_safeguard(case):
     text = render(case.report)
-    assert "deny intranet access" in form_row(text, "Cause")
+    assert "deny intranet access" in form_row(text, "Still open")
     assert "the service's account keeps its access" in section(text, "For the team")
 
 
@@ -123,7 +123,7 @@ def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(cas
         ("sles-day/full-binlog-volume-called-healthy", "Incident of 2027-01-02 12:18:53", "recorded no outage"),
         ("sles-day/postmortem-misses-a2enmod", "# g_wiki down", "g_wiki down: g_wiki"),
         ("sles-day/double-fence-not-told", "asked for node02 to be fenced", "node02 booted."),
-        ("heartbeat/cured-cause-stays-the-headline", "db could not stop", "blocking: app could not be"),
+        ("heartbeat/cured-cause-stays-the-headline", "app could not stop", "blocking: app could not be"),
     ],
 )
 def test_a_draft_says_each_thing_once_and_in_its_own_row(name, said, unsaid):
