@@ -78,7 +78,9 @@ def _later_incidents(data: ClusterData, finding: Finding) -> int:
     is_lapse = bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
     incidents = incidents_of(data)
     is_harmless = bool(facts) and not any(each.outages for each in incidents_about(data, finding))
-    if is_lapse or (is_harmless and finding.claim.lacks_cause and any(each.outages for each in incidents)):
+    # Readers first want the cause of the outage.
+    yields_to_outage = is_harmless and finding.claim.lacks_cause and any(each.outages for each in incidents)
+    if is_lapse or yields_to_outage:
         return len(incidents)
     return len(incidents) - max(finding.links.incidents, default=0)
 

@@ -36,8 +36,10 @@ def with_account(
     events = []
     for event in _merged(data, chronicle.events, links):
         marked = event._replace(restates_origin=any(_restates(event.link, origin) for origin in origins))
-        if marked.restates_origin and event.link.time.time_us and standing.issuperset(event.link.statement.facts):
-            marked = marked._replace(rank=Rank.MINOR)  # other rows say when it arose, and that it still stands
+        # Other rows say when it arose, and that it still stands.
+        is_told = marked.restates_origin and event.link.time.time_us and standing.issuperset(event.link.statement.facts)
+        if is_told:
+            marked = marked._replace(rank=Rank.MINOR)
         events.append(_raised(marked, Rank.DETAIL) if _key_of(event.link) in best else marked)
     for origin in origins:
         add_origin(data, events, origin, Rank.DETAIL)
