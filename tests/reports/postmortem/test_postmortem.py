@@ -94,7 +94,7 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
         "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
     )
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
-    assert "web was down for 4 s to 10.1 min" in found["Impact"]
+    assert "web was down for at most 10.1 min" in found["Impact"]
     assert "writes" not in found["Impact"]
     assert "Why did node01 fail?" in found["Cause"]
     assert found["Repair"] == found["Still open"] == ""
