@@ -261,8 +261,9 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     summary = mask(summary)
     print_problems(mask.warnings)
     terminal = options.terminal(view.language)
-    lines = state_lines(summary.in_local_time, terminal) if view.old_failures else state_and_headline(summary, terminal)
-    return Printout("\n".join(lines), None)
+    if view.old_failures:
+        return Printout("\n".join(state_lines(summary.in_local_time, terminal)), None)
+    return Printout("\n".join(state_and_headline(summary, terminal, may_cut=view.brief)), None)
 
 
 def _from_logs(

@@ -33,13 +33,14 @@ _OPEN_QUOTATION = lazy_compile(r"“[^”]*$|「[^」]*$")
 _COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 
 
-def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
-    """Return what is down, and the headline."""
+def state_and_headline(report: Summary, terminal: Terminal, *, may_cut: bool = True) -> list[str]:
+    """Return what is down, and the headline.  Where no fuller output follows, the state must not be cut."""
     report = report.in_local_time
     title, finding = report.headline.sentence, report.headline.finding
     if finding and len(title) > LONGEST_TITLE:
         title = full_headline(finding)
-    return [*_state_rows(report, terminal), *_title_rows(title, report.headline, terminal)]
+    state = _state_rows(report, terminal) if may_cut else state_lines(report, terminal)
+    return [*state, *_title_rows(title, report.headline, terminal)]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:

@@ -237,6 +237,12 @@ def test_the_holder_probes_and_a_peer_connects(run, nodes):
     assert f"{{ try_port {ADDRESS} 80 & wait; }}" in nodes.commands("blue")
 
 
+def test_the_result_of_the_tries_is_not_cut_off(run, nodes, monkeypatch):
+    monkeypatch.setattr("reports.terminal.brief_view.STATE_ROWS", 3)
+    assert "another node can connect" in unwrapped(run("status", "--try-addresses").stdout)
+    assert "…" in run("status", "--try-addresses", "--brief").stdout
+
+
 @pytest.mark.parametrize("suffix", ["/24", "%x.example.org", "/$(id)"])
 def test_only_the_address_itself_reaches_a_node(run, nodes, monkeypatch, suffix):
     monkeypatch.setattr(fake_node_module, "CIB", CIB.replace(ADDRESS, ADDRESS + suffix))
