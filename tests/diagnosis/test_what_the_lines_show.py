@@ -111,6 +111,17 @@ def test_a_missing_order_needs_the_missed_daemon_to_start_just_afterwards(tmp_pa
     assert (f"was started before {later}" in shown(tmp_path, log, "messages")) is is_named
 
 
+@pytest.mark.parametrize(("program", "is_named"), [("shop", True), ("mailsync", False)])
+def test_another_programs_error_shows_no_missing_order(tmp_path, program, is_named):
+    log = [
+        f"Mar 14 05:12:40 red {CONTROLLER} Requesting local execution of start operation for shop on red",
+        f"Mar 14 05:12:41 red {program}[77]: ERROR: Connection refused by redis",
+        f"Mar 14 05:12:41 red {CONTROLLER} Result of start operation for shop on red: error",
+        f"Mar 14 05:12:44 red {CONTROLLER} Result of start operation for redis on red: ok",
+    ]
+    assert ("was started before redis" in shown(tmp_path, log, "messages")) is is_named
+
+
 def test_a_missing_order_gets_its_command_if_the_configuration_is_known(tmp_path):
     configuration = [
         "primitive vg LVM-activate \\",

@@ -17,7 +17,7 @@ from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import add_order
-from ha_report.diagnosis.cause import Cause, CauseKind, ProgramMessage
+from ha_report.diagnosis.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
@@ -54,7 +54,8 @@ def missing_order_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     if trouble.operation != "start" or failed_us is None:
         return None
     for line in messages_of(data, trouble):
-        if not (words := _words_of_missing(line.words[:_MAX_LENGTH])):
+        words = _words_of_missing(line.words[:_MAX_LENGTH])
+        if not words or line.origin is MessageOrigin.BYSTANDER:
             continue
         for run in _starts(data).overlapping(failed_us + 1, failed_us + ONE_TRANSITION):
             is_missed = run.node == trouble.node and _is_named(data, trouble, run.resource, words)
