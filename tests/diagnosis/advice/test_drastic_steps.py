@@ -285,8 +285,8 @@ def test_a_ticket_is_not_forced_where_booth_manages_it():
         configuration = folder / "node02/crm_configure.txt"
         configuration.write_text(configuration.read_text() + "primitive site ocf:pacemaker:booth-site\n")
         text = printed(folder)
-    assert "booth grant" in text
-    assert "--force" not in text
+    assert "crm_ticket --info" in text
+    assert "grant" not in text  # without a CIB, another site may hold it
 
 
 @pytest.mark.parametrize(("option", "is_accepted"), [("OCF_CHECK_LEVEL", True), ("trace_ra", False)])

@@ -239,9 +239,19 @@ def test_no_failure_of_hana_is_cleared_unless_one_is_known():
     assert not texts([repair, caution])
 
 
-def test_booth_is_not_asked_for_a_ticket_that_another_site_may_hold():
-    with cluster_of({}, "primitive site ocf:pacemaker:booth-site") as data:
-        assert [each.effect for step in grant_ticket(data, "east") for each in step.commands] == ["reads"]
+BOOTH_CIB = """<cib epoch="1" validate-with="pacemaker-3.9"><configuration><crm_config/><nodes><node id="1" uname="red"/></nodes>
+<resources><primitive id="site" class="ocf" provider="pacemaker" type="booth-site"/></resources><constraints/></configuration>
+<status><node_state id="1" uname="red" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>
+"""
+
+
+@pytest.mark.parametrize(
+    ("files", "command"), [({"cib.xml": BOOTH_CIB}, "booth grant east"), ({}, "crm_ticket --info")]
+)
+def test_booth_is_asked_for_a_ticket_only_if_a_cib_would_show_its_holder(files, command):
+    with cluster_of(files, "primitive site ocf:pacemaker:booth-site") as data:
+        (step,) = grant_ticket(data, "east")
+    assert [each.text for each in step.all_commands] == [command]
 
 
 @pytest.mark.parametrize(("nodes", "former", "is_started"), [(BLUE_OFFLINE, "blue", True), ("Online: [ red blue ]", "blue", False)])  # fmt: skip
