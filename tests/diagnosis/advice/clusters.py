@@ -75,6 +75,7 @@ CALLS = {
     "set_address": [("r_app",)],
     "shorten_label": [("r_app", "iflabel", "eth1:production_web")],
     "delete_parameter": [("r_app", "state")],
+    "end_standby_step": [("node02",)],
     "fence_again": [("node02",)],
     "fence_devices_now": [()],
     "fencing_history": [()],
