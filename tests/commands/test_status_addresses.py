@@ -237,7 +237,8 @@ def test_the_holder_probes_and_a_peer_connects(run, nodes):
     assert f"{{ try_port {ADDRESS} 80 & wait; }}" in nodes.commands("blue")
 
 
-def test_the_result_of_the_tries_is_not_cut_off(run, nodes, monkeypatch):
+@pytest.mark.usefixtures("nodes")
+def test_the_result_of_the_tries_is_not_cut_off(run, monkeypatch):
     monkeypatch.setattr("reports.terminal.brief_view.STATE_ROWS", 3)
     assert "another node can connect" in unwrapped(run("status", "--try-addresses").stdout)
     assert "…" in run("status", "--try-addresses", "--brief").stdout

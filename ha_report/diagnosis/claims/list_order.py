@@ -5,8 +5,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, any_between
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id
@@ -72,17 +73,27 @@ def _later_incidents(data: ClusterData, finding: Finding) -> int:
     """Count the incidents after that of a claim.
 
     A fence device that worked again at once yields to all.  So does an unexplained error that took nothing down, if
-    another incident did.
+    another incident did within the day before.
     """
     facts = [fact_with_id(data, each) for each in finding.claim.failures]
     is_lapse = bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
-    incidents = incidents_of(data)
-    is_harmless = bool(facts) and not any(each.outages for each in incidents_about(data, finding))
-    # Readers first want the cause of the outage.
-    yields_to_outage = is_harmless and finding.claim.lacks_cause and any(each.outages for each in incidents)
-    if is_lapse or yields_to_outage:
-        return len(incidents)
-    return len(incidents) - max(finding.links.incidents, default=0)
+    is_minor = bool(facts) and _is_unexplained_beside_outage(data, finding)
+    number = 0 if is_lapse or is_minor else max(finding.links.incidents, default=0)
+    return len(incidents_of(data)) - number
+
+
+def _is_unexplained_beside_outage(data: ClusterData, finding: Finding) -> bool:
+    if finding.time is None or not finding.claim.lacks_cause:
+        return False
+    if any(each.outages for each in incidents_about(data, finding)):
+        return False
+    time_us = microseconds(finding.time)
+    return any_between(_ends_of_outages(data), time_us - RECENT_PAST, time_us)
+
+
+@per_cluster
+def _ends_of_outages(data: ClusterData) -> list[int]:
+    return sorted(each.end_us for each in incidents_of(data) if each.outages and each.end_us)
 
 
 def _counts_as_notice(data: ClusterData, finding: Finding) -> bool:

@@ -84,7 +84,8 @@ def test_a_small_failure_leads_only_before_an_outage_of_another_day(tmp_path, pa
     probe = result(pause, "probe", "error (the device is gone)", "disk", "red")
     with cluster(tmp_path, *died(600), *started(660), probe, *watched(pause + 60)) as data:
         assert [bool(incident.outages) for incident in incidents_of(data)] == [True, False]
-        assert Diagnosed(tmp_path, data).report.headline.finding.resource == leading
+        case = Diagnosed(tmp_path, data)
+        assert case.report.headline.finding.resource == case.findings[0].resource == leading
 
 
 @pytest.mark.parametrize(("clean_up", "counts"), [([cleaned_up(730, "blue")], [1, 1, 1]), ([], [3])])
