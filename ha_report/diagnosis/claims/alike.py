@@ -84,7 +84,7 @@ def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
     merged = merged._replace(claim=claim, steps=_steps_for_all(first, others, names))
     alike = failed_alike_sentence(abbreviated_list(names), str(first.resource))
     is_told = any(part.names_peers for part in first.wording.parts)
-    part = Part(Aspect.CAUSE, Phrase.joined((alike, "."), ""), addition="" if is_told else None)
+    part = Part(Aspect.CAUSE, Phrase("{sentence}.", sentence=alike), addition="" if is_told else None)
     return merged.reworded(parts=(part, *first.wording.parts))
 
 
