@@ -45,7 +45,7 @@ from ha_report.incidents.segments.model import (
 from ha_report.incidents.service_labels import service_labels
 from ha_report.incidents.trouble_pieces import onset_us
 
-_MERE_FRACTION = 0.1
+_MIN_SHARE_OF_UPPER_BOUND = 0.1  # that a lower bound must reach after the loss of a node
 
 
 @per_cluster
@@ -191,7 +191,7 @@ def _measured(
         candidates = tuple(_perhaps_planned_until(candidates, unexplained_us))
     segments = clipped(overlay(candidates), (START_OF_TIME, _end_of_files_us(data, whole)))
     least_us, most_us = downtime_of(segments)
-    if _is_only_restart_after_loss(whole, least_us):
+    if _is_misleading_lower_bound(whole, least_us):
         least_us = 0
     elapsed = length = Bounds(least_us, whole.length.latest_us)
     has_close_bounds = data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin)
@@ -219,13 +219,16 @@ def _measured(
     )
 
 
-def _is_only_restart_after_loss(whole: Fact, least_us: int) -> bool:
-    """Say whether `least_us` is a mere fraction of the outage `whole`, as the lost node may have served until it was fenced.
+def _is_misleading_lower_bound(whole: Fact, least_us: int) -> bool:
+    """Say whether `least_us` is far below the upper bound of the outage `whole`, which began with a lost node.
 
-    Such a node is usually dead, so this bound would suggest a brief outage where there was a long one.
+    If the files do not show when the node stopped serving, only the restart elsewhere is certain downtime.  But the node
+    has usually been dead throughout, so that figure would suggest a brief outage where there was a long one.
     """
     most_us = whole.length.latest_us
-    return whole.stop_cause is StopCause.LOST_NODE and most_us is not None and least_us < most_us * _MERE_FRACTION
+    if whole.stop_cause is not StopCause.LOST_NODE or most_us is None:
+        return False
+    return least_us < most_us * _MIN_SHARE_OF_UPPER_BOUND
 
 
 def _since(data: ClusterData, counted: Sequence[Fact]) -> Bounds | None:
