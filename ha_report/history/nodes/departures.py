@@ -184,6 +184,11 @@ def _corosync_reports_leave(data: ClusterData, events: list[TimedEvent]) -> bool
     return any(event.writer in writers and " left: " in event.reason_text for event in near)
 
 
+def is_exit_with_error(event: Event) -> bool:
+    """Say whether `event` is an exit of corosync that was no shutdown.  Corosync 1 logs status 0 after a shutdown."""
+    return event.kind == "stack-stopped" and event.reason not in (None, "0")
+
+
 def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines that prove that `departure` was a shutdown, looking back to the node's last start.
 
@@ -199,7 +204,8 @@ def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]
     down_us, end = (min(limit_us, departure.back_us or limit_us) for limit_us in (down_us, time_us + ONE_MOMENT))
     if peer_losses(data, node, {report.writer for report in departure.reports}, time_us, time_us):
         down_us = end = time_us  # it kept running after its loss, so a later shutdown is unrelated
-    events = logged_by(data, node, begin, down_us, "stack-stopping", "stack-stopped")
+    stops = logged_by(data, node, begin, down_us, "stack-stopping", "stack-stopped")
+    events = [stop for stop in stops if not is_exit_with_error(stop)]
     events += _announced_stops(data, node, begin, end)
     events += logged_about(data, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
     events += (

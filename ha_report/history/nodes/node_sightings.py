@@ -41,7 +41,7 @@ from ha_report.history.model import AWAY_STATES, Membership
 from ha_report.history.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.history.nodes.daemon_deaths import corosync_deaths
 from ha_report.history.nodes.departure_reports import confirmed_start
-from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.departures import Departure, departures, is_exit_with_error
 from ha_report.history.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.history.nodes.lone_starts import is_alone
 from ha_report.history.nodes.node_views import last_views, separate_memberships
@@ -75,6 +75,13 @@ _NODE_DAEMONS = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openai
 #   IN_STATUS    a status, or the collector, shows the state
 #   MEMBER_LIST  a list of members shows the state, or work that only a member can do
 LOGGED, REJOINED, JOINED, MEMBER, WRITES_LOG, IN_STATUS, MEMBER_LIST = range(7)
+_STATE_OF_WRITER = {
+    "stack-started": (Membership.STARTING, LOGGED),
+    "stack-stopped": (Membership.SHUT_DOWN, LOGGED),
+    "fencing-of-itself": (Membership.FENCED, LOGGED),
+    "dc-takeover": (Membership.ONLINE, MEMBER),
+    "dc-set": (Membership.ONLINE, MEMBER),
+}
 
 
 class Sighting(NamedTuple):
@@ -144,20 +151,9 @@ def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_
 
 def _from_own_logs(data: ClusterData) -> Iterator[Sighting]:
     """Yield the states that each node's own log shows; lines without a time count as the oldest."""
-    states = {
-        "stack-started": (Membership.STARTING, LOGGED),
-        "stack-stopped": (Membership.SHUT_DOWN, LOGGED),
-        "fencing-of-itself": (Membership.FENCED, LOGGED),
-        "dc-takeover": (Membership.ONLINE, MEMBER),
-        "dc-set": (Membership.ONLINE, MEMBER),
-    }
-    for event in events_of(data, *states, *CONTROLLER_EVENTS):
+    for event in events_of(data, *_STATE_OF_WRITER, *CONTROLLER_EVENTS):
         if event.writer:
-            state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
-            if event.kind == "controller-state" and "-> S_IDLE" in event.text:  # only the DC gets there
-                basis = MEMBER
-            if _is_probe_after_start(data, event):
-                basis = MEMBER
+            state, basis = _state_of_writer(data, event)
             yield _sighting_from(event, event.writer, state, basis, corrected_time(data, event)[0])
     latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
     for node, event in latest.items():
@@ -178,6 +174,16 @@ def _from_own_logs(data: ClusterData) -> Iterator[Sighting]:
         yield Sighting(
             END_OF_TIME, MEMBER_LIST, time_us=None, node=view.node, state=Membership.CUT_OFF, source=view.seen.source
         )
+
+
+def _state_of_writer(data: ClusterData, event: Event) -> tuple[Membership, int]:
+    """Return the state of the node that logged `event`, and the kind of evidence."""
+    if is_exit_with_error(event):
+        return Membership.OFFLINE, LOGGED
+    is_idle_dc = event.kind == "controller-state" and "-> S_IDLE" in event.text  # only the DC gets there
+    if is_idle_dc or _is_probe_after_start(data, event):
+        return Membership.ONLINE, MEMBER
+    return _STATE_OF_WRITER.get(event.kind, (Membership.ONLINE, WRITES_LOG))
 
 
 def _is_probe_after_start(data: ClusterData, event: Event) -> bool:

@@ -38,6 +38,10 @@ def died(second, node="blue", signal=11):
     return line(second, node, "pacemakerd", f"error: pacemaker-execd[94] terminated with signal {signal} (core=0)")
 
 
+def exited(second, status):
+    return corosync(second, "blue", f"[MAIN  ] Corosync Cluster Engine exiting with status {status} at main.c:170.")
+
+
 def quorum(second, node, state):
     return controller(second, node, f"Quorum {state} | membership=20 members=1")
 
@@ -68,12 +72,19 @@ def test_a_node_that_left_by_corosync_alone_is_back_when_pacemaker_says_so(read)
         pytest.param([remote_lost(80, "blue"), to_fence(90)], "lost", id="its connection was lost first"),
         pytest.param([remote_lost(80, "green"), to_fence(90)], "fenced", id="another connection was lost"),
         pytest.param([stack_stopped(80, "blue")], "shutdown", id="it stopped"),
+        pytest.param([exited(80, 0)], "shutdown", id="corosync 1 stopped"),
+        pytest.param([exited(80, 8)], "lost", id="corosync gave up"),
         pytest.param([stack_stopped(80, "blue"), stack_started(90, "green")], "shutdown", id="another node started"),
         pytest.param([stack_stopped(80, "blue"), stack_started(90, "blue")], "lost", id="it started again"),
     ],
 )
 def test_earlier_events_show_how_a_node_left(read, before, kind):
     assert [left.kind for left in departures(read(*before, lost(100, "blue")))] == [kind]
+
+
+@pytest.mark.parametrize(("status", "onset"), [(0, Onset.REQUEST), (8, Onset.UNKNOWN)])
+def test_an_exit_of_corosync_with_an_error_was_not_requested(read, status, onset):
+    assert [absence.onset for absence in absences_of(read(exited(80, status)), "blue")] == [onset]
 
 
 @pytest.mark.parametrize(("members", "names"), [("Members[1]: 1", {"1": "red"}), ("Members[2]: 1 2", {})])

@@ -38,7 +38,7 @@ from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.specifics import NodeExit
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.daemon_deaths import COROSYNC, daemon_deaths
-from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.departures import departures, is_exit_with_error
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import unjoined_nodes
@@ -195,7 +195,7 @@ def _no_cluster_finding(data: ClusterData) -> Finding:
 def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     name = node.name
     stopped = [event for event in events_of(data, "stack-stopped") if event.writer == name][-1:]
-    stopped = [event for event in stopped if not event.reason]  # an exit with an error is a daemon's symptom
+    stopped = [event for event in stopped if not is_exit_with_error(event)]  # that is a daemon's symptom
     lost = [event for event in events_of(data, "node-state") if event.node == name and event.value in _LOST_STATES][:1]
     unclean_leaves = events_of(data, "node-left-unclean")[:1] if lost else []
     snapshots = _snapshots_listing(data, name)
