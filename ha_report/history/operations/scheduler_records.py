@@ -15,6 +15,7 @@ from ha_report.cluster.time_tolerances import SCHEDULER_RUN
 
 _REPEAT_KINDS = ("operation-failed", "restart-prevented")
 _ACTIVITY_KINDS = ("action-planned", "action-requested", "operation-result", "fail-count", "agent-error")
+_LINES_TO_BAN = 2  # a failed probe is followed by a notice about resource-discovery, and then by the ban
 
 
 def corrected_records(records: Sequence[OperationRecord], events: Sequence[Event]) -> Iterator[OperationRecord]:
@@ -54,9 +55,9 @@ def _older_than_log(records: Sequence[OperationRecord], events: Sequence[Event])
 
 
 def _instances_of_banned_clones(lines: Sequence[Event]) -> Iterator[tuple[Source, str]]:
-    """Yield each of `lines` that bans a clone, with the failed instance that the preceding line names."""
+    """Yield each of `lines` that bans a clone, with the failed instance that is logged just before it."""
     for failure, ban in pairwise(lines):
-        if (failure.kind, ban.kind) != _REPEAT_KINDS or failure.line + 1 != ban.line:
+        if (failure.kind, ban.kind) != _REPEAT_KINDS or not 0 < ban.line - failure.line <= _LINES_TO_BAN:
             continue
         is_same_result = (failure.file, failure.operation, failure.rc) == (ban.file, ban.operation, ban.rc)
         if is_same_result and failure.resource and failure.base_resource != ban.base_resource:

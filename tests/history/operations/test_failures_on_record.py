@@ -32,3 +32,13 @@ def test_the_failures_are_one_only_if_the_log_has_both(tmp_path, earlier, counts
 def test_the_kill_is_the_cause(tmp_path):
     with logs(tmp_path, bundle()) as data:
         assert "killed with SIGKILL" in screen(Diagnosed(tmp_path, data))
+
+
+def test_a_clone_that_is_banned_for_a_failed_probe_has_not_failed_itself(tmp_path):
+    scheduler = [
+        "warning: Processing failed probe of db:0 on node01: invalid parameter",
+        "notice: If it is not possible for db:0 to run on node01, see the resource-discovery option",
+        "error: Preventing ms_db from re-starting on node01: operation monitor failed 'invalid parameter' (2)",
+    ]
+    with logs(tmp_path, {"messages": [line(100, f"pengine[89]: {text}") for text in scheduler]}) as data:
+        assert [failure.resource for failure in failures(data)] == ["db"]
