@@ -2,11 +2,14 @@
 
 import pytest
 
+from ha_report.common.times import SECOND
 from ha_report.facts.model import FactKind
 from ha_report.history.final_status import members_of
-from ha_report.history.settings.model import Kind
+from ha_report.history.settings.folds import periods_of
+from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.present_state import present_state
-from tests.support.timed_logs import CONTROLLER, line, logs, started
+from tests.support.scheduler_inputs import BEGIN_S, node, primitive, scheduler_input, write_inputs
+from tests.support.timed_logs import CONTROLLER, at, line, logs, started
 
 SCHEDULER = "pacemaker-schedulerd[91]:  warning:"
 STATUS = [
@@ -49,3 +52,19 @@ def test_a_reboot_ends_a_ban_and_its_clean_up_without_a_status(tmp_path, later, 
     with logs(tmp_path, {"messages": [*started(10, "node02", "error"), ban, *started(20), *later]}) as data:
         assert bool(present_state(data).facts(FactKind.BANNED)) is lasts
         assert bool(present_state(data).settings.keys_on(Kind.FAILURE)) is lasts
+
+
+def test_a_scheduler_input_from_earlier_in_the_same_second_does_not_end_a_standby(tmp_path):
+    online = scheduler_input(primitive("shop"), node("red"), node("blue"), after_s=at(100) // SECOND - BEGIN_S)
+    pair = '<nvpair id="nodes-1-standby" name="standby" value="on"/>'
+    attributes = f'<instance_attributes id="nodes-1">{pair}</instance_attributes>'
+    online = online.replace(b'<node id="red"', b'<node id="1"').replace(b'state id="red"', b'state id="1"')
+    in_standby = online.replace(b'uname="red"/>', f'uname="red">{attributes}</node>'.encode())
+    write_inputs(tmp_path / "pengine", [online, in_standby])
+    path = "/cib/configuration/nodes/node[@id='1']/instance_attributes[@id='nodes-1']"
+    diff = ["Diff: --- 0.2.0 2", "Diff: +++ 0.3.0 (null)", "+  /cib:  @epoch=3", f"++ {path}:  {pair}"]
+    edit = [line(100, f"cib[88]:  info: cib_perform_op: {text}", "red") for text in diff]
+    confirmed = line(100, "pengine[89]:  info: unpack_status: Node red is in standby-mode", "red")
+    with logs(tmp_path, {"messages": [*edit, confirmed]}) as data:
+        (period,) = periods_of(data, SettingKey(Kind.STANDBY, node="red"))
+        assert (period.begin.earliest_us, period.end) == (at(100), None)

@@ -193,8 +193,8 @@ def _is_stale(record: SettingRecord, setting: Setting) -> bool:
     - A sign is stale for `LONG_TRANSITION` after the change. Example: web is disabled at 10:00:00 and starts at
       10:00:05. That start was planned earlier, and does not show that web was enabled again. If either time is unknown,
       the sign is stale if the change was only requested, or if both have the same position.
-    - A record with only a latest time, such as a status, is stale up to `CLOCK_SKEW` after the last record, if that one
-      is dated and is no request.
+    - A record with only a latest time, such as a status, is stale up to `CLOCK_SKEW` after the change or the last
+      record, if that one is dated and is no request.
     - A request is never stale.
     """
     if setting.last is None or setting.record is None or record.value == setting.value:
@@ -205,9 +205,14 @@ def _is_stale(record: SettingRecord, setting: Setting) -> bool:
             return setting.certainty is Certainty.REQUESTED or changed.position == record.position
         return record.time.latest_us - changed.time.latest_us < LONG_TRANSITION
     is_upper_bound = record.time.earliest_us is None and record.origin is not Origin.REQUEST
-    logged_us, shown_us = setting.last.time.latest_us, record.time.latest_us
-    was_logged = setting.last.origin is not Origin.REQUEST and setting.last.time.earliest_us is not None
-    return is_upper_bound and was_logged and bool(logged_us and shown_us and logged_us >= shown_us - CLOCK_SKEW)
+    return is_upper_bound and (_is_just_after(record, setting.last) or _is_just_after(record, setting.record))
+
+
+def _is_just_after(record: SettingRecord, earlier: SettingRecord) -> bool:
+    """Say whether `earlier` is dated, is no request, and is at most `CLOCK_SKEW` older than `record`."""
+    logged_us, shown_us = earlier.time.latest_us, record.time.latest_us
+    was_logged = earlier.origin is not Origin.REQUEST and earlier.time.earliest_us is not None
+    return was_logged and bool(logged_us and shown_us and logged_us >= shown_us - CLOCK_SKEW)
 
 
 def _is_unordered_conflict(record: SettingRecord, setting: Setting) -> bool:
