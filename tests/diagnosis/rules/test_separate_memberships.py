@@ -1,8 +1,11 @@
 """Lists of members that were taken on several nodes show whether these see each other."""
 
+import re
+
 import pytest
 
 from tests.support.cluster_data import diagnosed
+from tests.support.outputs import printed, unwrapped
 
 TABLE = "Membership information\n----------------------\n    Nodeid      Votes Name\n{rows}"
 FORMS = {
@@ -40,10 +43,10 @@ Full list of resources:
 
 
 def titles(folder, command, red, blue, prompt=PROMPTS[0], status=""):
-    printed = [
+    outputs = [
         prompt.format(node=node, command=command) + FORMS[command](ids) for node, ids in (("red", red), ("blue", blue))
     ]
-    (folder / "members.txt").write_text("\n".join(printed))
+    (folder / "members.txt").write_text("\n".join(outputs))
     (folder / "status.txt").write_text(status)
     return [finding.title for finding in diagnosed(folder)]
 
@@ -72,3 +75,13 @@ def test_it_explains_what_a_partition_without_quorum_does_not_start(tmp_path):
     assert [finding.title for finding in found] == [SEPARATE]
     assert "web is not running anywhere" in found[0].cause
     assert "red has no quorum" in found[0].cause
+
+
+@pytest.mark.parametrize(("stack", "port"), [("corosync", "UDP 5404"), ("heartbeat", "UDP 694")])
+def test_the_firewall_is_checked_for_the_port_of_the_stack(tmp_path, stack, port):
+    for node, peer in (("red", "blue"), ("blue", "red")):
+        status = f"Stack: {stack}\nCurrent DC: {node} - partition with quorum\nLast updated: Mon May  4 10:00:00 2026\n"
+        (tmp_path / node).mkdir()
+        (tmp_path / node / "crm_mon.txt").write_text(f"{status}\nOnline: [ {node} ]\nOFFLINE: [ {peer} ]\n")
+    text = unwrapped(printed("show", tmp_path))
+    assert re.findall(r"UDP \d+", text) == [port]

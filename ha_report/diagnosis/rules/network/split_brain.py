@@ -220,16 +220,16 @@ def _steps_to_join_sides(data: ClusterData, names: list[str]) -> Iterator[Step]:
 def _steps_to_find_fault(data: ClusterData) -> Iterator[Step]:
     """Yield the steps to find what separates the nodes."""
     if is_heartbeat(data):
-        yield Step.run(Phrase("On each node, check which links are down:"), show_links(data).on(Place.EACH_NODE))
+        text = Phrase(
+            "On each node, check which links are down, and whether a firewall drops Heartbeat traffic (UDP 694):"
+        )
+        firewall_rules = [networking.IPTABLES_RULES]
     else:
-        yield Step.run(
-            Phrase(
-                "On each node, check which links are down, and whether a firewall drops corosync traffic (UDP 5404 to 5412):"
-            ),
-            show_links(data),
-            networking.NFTABLES_RULES,
-            networking.IPTABLES_RULES,
-        ).by_default_on(Place.EACH_NODE)
+        text = Phrase(
+            "On each node, check which links are down, and whether a firewall drops corosync traffic (UDP 5404 to 5412):"
+        )
+        firewall_rules = [networking.NFTABLES_RULES, networking.IPTABLES_RULES]
+    yield Step.run(text, show_links(data), *firewall_rules).by_default_on(Place.EACH_NODE)
 
 
 def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> Finding:
@@ -362,6 +362,8 @@ def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> It
         # Keep the files of the node that runs a service, or else of the one that has quorum.
         kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
         yield from copy_corosync_files(data, kept, other, only_key=keys_differ)
+    elif is_heartbeat(data):
+        yield from _steps_to_find_fault(data)
     elif not setup_findings(data):
         yield Step.by_hand(
             Phrase(
