@@ -51,6 +51,12 @@ OTHERS = [
     "Auth: (7) Login OK: [ann/<via Auth-Type = eap>] (from client switch1 port 0)",
     "Auth: (7) Login incorrect: [ann] (from client switch1 port 0)",
     "Login failed for db01:5432",
+    "Failed password for invalid user «x7#Kq$2024» from 192.0.2.7 port 5122 ssh2",
+    "pam_succeed_if(sshd:auth): error retrieving information about user «sun$flower»",
+    "FAILED LOGIN (1) on '/dev/tty1' FOR '«Blau%77&x»', Authentication failure",
+    "FAILED LOGIN (1) on '/dev/tty1' FOR 'desk7$', Authentication failure",
+    "Invalid user ann.lee@example.com from 192.0.2.7 port 5122",
+    "Invalid user desk7$ from 192.0.2.7 port 5122",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
 SECRETS = ["sunflower", "48151623", "blue-harbor-lamp", "Tr0ub4dor!3"]
