@@ -128,7 +128,7 @@ def same_cause_since(data: ClusterData, resource: str, operation: str) -> int:
 @per_cluster
 def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
     """Return the times of the starts after which a resource ran well, in order."""
-    failed = [time_us for time_us, _ in _timed_failures(data, resource)]
+    failed = _failure_times(data, resource)
     series = TimeIndex(_series(data, resource), lambda span: span)
     return [
         start_us
@@ -140,12 +140,14 @@ def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
 def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
     """Yield the times of the first and the last failure of each quick series of like failures of `resource`.
 
-    A clean-up ends a series, unless the resource fails again before the cluster has settled.
+    A clean-up ends a series, unless the resource fails again before the cluster has settled.  So does a run that
+    lasted, and did not end in a failure.
     """
 
     def continues(quick: list[int], time_us: int) -> bool:
         is_repaired = any_between(_clean_ups(data, resource), quick[-1], time_us - SETTLED)
-        return time_us - quick[-1] <= RESTART_LOOP and not is_repaired
+        has_recovered = is_repaired or _had_good_run(data, resource, quick[-1], time_us)
+        return time_us - quick[-1] <= RESTART_LOOP and not has_recovered
 
     for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
@@ -154,6 +156,18 @@ def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
                 pause_us = ROUNDING if operation == "monitor" else SETTLED
                 if 1 + sum(after - before > pause_us for before, after in pairwise(quick)) >= MIN_SERIES:
                     yield quick[0], quick[-1] - 1
+
+
+def _had_good_run(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
+    """Say whether `resource` had a run between the two times that lasted, and was followed by a start without a failure."""
+    all_starts = _good_starts(data, resource)
+    starts = all_starts[bisect_left(all_starts, begin_us) : bisect_left(all_starts, end_us)]
+    for earlier_us, later_us in pairwise(starts):
+        if later_us - earlier_us >= SETTLED and not any_between(
+            _failure_times(data, resource), earlier_us + 1, later_us
+        ):
+            return True
+    return False
 
 
 @per_cluster
@@ -183,6 +197,11 @@ def _first_error(errors: list[Event], failed: FailedOperation, time_us: int) -> 
         if failed.node and event.writer == failed.node:
             return (event.reason or event.value or event.text).replace(failed.node, "")
     return failed.exit_reason or ""
+
+
+@per_cluster
+def _failure_times(data: ClusterData, resource: str) -> list[int]:
+    return [time_us for time_us, _ in _timed_failures(data, resource)]
 
 
 @per_cluster

@@ -10,7 +10,7 @@ from ha_report.history.operations.folded_failures import failures, failures_at, 
 from ha_report.history.operations.model import Failure
 from ha_report.logs.lines.agent_lines import agent_message
 from tests.reports.sample_data import FAILED_START, cluster_data
-from tests.support.excerpts import agent, at, controller, line, output, result, row, start, status
+from tests.support.excerpts import agent, at, controller, line, output, result, row, start, status, stop
 
 FAILED = result(100, "start", 1)
 NO_RESULT = {"rc": None, "status": None, "rc_text": None}
@@ -236,3 +236,17 @@ def test_an_error_that_names_no_node_is_of_the_run_that_ended_beside_it(read):
         "apache(web)[8]: ERROR: no httpd\n", "pacemaker-execd[8]: notice: web_start_0[151] exited with status 1\n"
     )
     assert reported(log) == [("web", None, "start", 1)]
+
+
+@pytest.mark.parametrize(
+    ("between", "counts"),
+    [
+        pytest.param([start(110, node="blue"), stop(199, node="blue")], [1, 2], id="it ran well on another node"),
+        pytest.param([start(190, node="blue"), stop(199, node="blue")], [3], id="it ran there only briefly"),
+        pytest.param([], [3], id="each run failed"),
+    ],
+)
+def test_a_good_run_ends_a_restart_loop(read, between, counts):
+    loop = [start(200), result(280, "monitor", 7), stop(281), start(282), result(290, "monitor", 7)]
+    data = read(start(0), result(100, "monitor", 7), stop(101), *between, *loop)
+    assert [failed.count for failed in failures(data)] == counts
