@@ -18,6 +18,7 @@ _RESULT = lazy_compile(r"Operation '\w+' \[(?P<pid>\d{1,10})\] .{0,400}?(?:devic
 # The fencer logs stdout under the device's name, and stderr under the agent's.
 _STDOUT = lazy_compile(r"(?<!\S)(?P<device>[\w.-]+)[:\[](?P<pid>\d{1,10})\]? \[ ")
 _PID_OF_OUTPUT = lazy_compile(r"\w[:\[](?P<pid>\d{1,10})(?:\] |:stderr| \[ )")
+_LISTING_KINDS = ("fence-device", "fence-eligible", "fence-ineligible", "fencing-device-started")
 _NAMING_KINDS = ("fence-agent-output", "fence-device-check", "fencing-device-result", "daemon-warning")
 
 
@@ -29,7 +30,7 @@ def is_logged_device(data: ClusterData, resource: str) -> bool:
 @per_cluster
 def logged_devices(data: ClusterData) -> frozenset[str]:
     """Return the devices that the fencer registered, considered or ran."""
-    listed = (event.value for event in events_of(data, "fence-device", "fence-eligible", "fence-ineligible"))
+    listed = (event.value for event in events_of(data, *_LISTING_KINDS))
     run = (_named_device(lines[0]) for lines in _naming_lines(data).values())
     return frozenset(base_name(name) for name in (*listed, *run, *_failed_with_agent(data)) if name)
 

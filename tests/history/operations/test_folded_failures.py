@@ -250,3 +250,16 @@ def test_a_good_run_ends_a_restart_loop(read, between, counts):
     loop = [start(200), result(280, "monitor", 7), stop(281), start(282), result(290, "monitor", 7)]
     data = read(start(0), result(100, "monitor", 7), stop(101), *between, *loop)
     assert [failed.count for failed in failures(data)] == counts
+
+
+@pytest.mark.parametrize(
+    ("words", "is_device"),
+    [
+        ("info: power stonith resource started", True),
+        ("info: sending fencing op RESET for blue to power (external/ipmi) (pid=593)", True),
+        ("info: other stonith resource started", False),
+    ],
+)
+def test_the_fencer_of_pacemaker_1_0_names_its_devices(read, words, is_device):
+    (failed,) = failures(read(line(0, "red", "stonithd", words), result(100, "monitor", 1, "power")))
+    assert failed.is_fence_device is is_device
