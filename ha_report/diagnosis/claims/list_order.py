@@ -14,6 +14,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import cluster_recovered_after_finding
+from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.incidents.account.fault import is_about_fault, is_spontaneous
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.all_incidents import incidents_of
@@ -139,7 +140,8 @@ def _warns_of_lasting_state(data: ClusterData, finding: Finding) -> bool:
     if claim.depth is Depth.ADVICE or claim.topic is Topic.HELD_BACK:
         return True
     is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
-    return is_node_down or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
+    is_node_outside = is_node_down or finding.node in unjoined_nodes(data)
+    return is_node_outside or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
 
 
 def _urgency(data: ClusterData, finding: Finding, rule: Rule) -> Urgency:

@@ -38,6 +38,12 @@ def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
     return {node for node in listed or affected_nodes(data, finding) if is_node_up(data, node) is not True}
 
 
+def _has_lost_contact(data: ClusterData, _cause: Finding, effect: Finding) -> bool:
+    """Say whether `effect` is about more than a frozen machine, which no fault of the network can cause."""
+    kinds = {fact_with_id(data, fact_id).kind for fact_id in (*effect.claim.facts, *effect.claim.stated)}
+    return kinds != {FactKind.STALLED}
+
+
 def _awaits_idle_node(data: ClusterData, _cause: Finding, effect: Finding) -> bool:
     """Say whether `effect` is an error without steps, while a node is unclean although up, outside the cluster."""
     is_missed = any(node.is_unclean and is_idle_outsider(data, node.name) for node in data.nodes)
@@ -148,7 +154,7 @@ def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Fin
 
 
 CONDITIONS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {
-    "always": lambda _data, _cause, _effect: True,
+    "nodes_lost_contact": _has_lost_contact,
     "a_node_is_absent": lambda data, _cause, effect: bool(_absent_nodes(data, effect)),
     "awaits_idle_node": _awaits_idle_node,
     "cause_on_absent_node": lambda data, cause, effect: cause.node in _absent_nodes(data, effect),
