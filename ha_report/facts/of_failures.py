@@ -362,17 +362,24 @@ def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[S
     """Say whether the collected CIBs are later than all signs of a ban, and have nothing left that it could rest on."""
     cibs = _collected_cibs(data)
     seen_us = max(sign.time.latest_us or END_OF_TIME for sign in signs)
-    if node == ANY_NODE or not cibs or (resource, node) in _failed_in_cibs(data):
+    if node == ANY_NODE or not cibs or (resource, node) in _counted_in_cibs(data):
+        return False
+    is_by_error = any(sign.ban_cause is not BanCause.FAILURES for sign in signs)
+    # A lost node keeps its failed operations until it is fenced, but its fail counts are erased at once.
+    may_rest_on_history = is_by_error or any(_is_up(cib, node) for cib in cibs)
+    if may_rest_on_history and (resource, node) in _failed_in_cibs(data):
         return False
     # A probe that finds no agent bans without counting as a failure.
-    is_by_error = any(sign.ban_cause is not BanCause.FAILURES for sign in signs)
     may_be_by_probe = is_by_error and any(_is_up_without_last_action(cib, resource, node) for cib in cibs)
     return not may_be_by_probe and all(is_later(cib.time_us, seen_us + ONE_COLLECTION) for cib in cibs)
 
 
 def _is_up_without_last_action(cib: ClusterStatus, resource: str, node: str) -> bool:
-    is_up = cib.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
-    return is_up and not cib.snapshot.last_actions.get((resource, node))
+    return _is_up(cib, node) and not cib.snapshot.last_actions.get((resource, node))
+
+
+def _is_up(cib: ClusterStatus, node: str) -> bool:
+    return cib.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
 
 
 @per_cluster
@@ -383,11 +390,13 @@ def _collected_cibs(data: ClusterData) -> list[ClusterStatus]:
 
 @per_cluster
 def _failed_in_cibs(data: ClusterData) -> set[tuple[str, str | None]]:
-    snapshots = [cib.snapshot for cib in _collected_cibs(data)]
-    counted = {
-        (base_name(row.resource), row.node) for each in snapshots for row in each.fail_counts if row.value != "0"
-    }
-    return {(base_name(row.resource), row.node) for each in snapshots for row in each.operations} | counted
+    return {(base_name(row.resource), row.node) for cib in _collected_cibs(data) for row in cib.snapshot.operations}
+
+
+@per_cluster
+def _counted_in_cibs(data: ClusterData) -> set[tuple[str, str | None]]:
+    counts = (row for cib in _collected_cibs(data) for row in cib.snapshot.fail_counts)
+    return {(base_name(row.resource), row.node) for row in counts if row.value != "0"}
 
 
 def _is_renewed_at_once(run: list[Period], ban: Period) -> bool:
