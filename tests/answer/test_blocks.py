@@ -153,7 +153,6 @@ def test_a_later_failure_does_not_repeat_its_cause(case):
         case_parameter("field/live/recorded-workers-busy", "consider raising", "the program's advice above"),
         case_parameter("field/services/named-cname-clash", "from master file", "node01 and node02, correct the error"),
         case_parameter("field/services/squid-swap-dirs", "squid -z", "the program itself advises"),
-        case_parameter("field/live/blackhole-route", "add blackhole", "That change was made at 13:09:36"),
         case_parameter("field/live/health-red", "is red", "The attribute is #health-smart"),
         case_parameter("field/live/no-capacity-left", "too little memory", "the same reason applies to vm_files"),
         case_parameter("field/live/fence-map-swapped", "node02 went silent", "Fencing node03 hit node02"),
@@ -167,10 +166,17 @@ def test_a_fact_is_told_once_and_then_only_pointed_to(case, fact, pointer):
     assert pointer in text
 
 
-@pytest.mark.parametrize("case", [case_parameter("field/night/09-firewall")], indirect=True)
-def test_a_command_in_the_headline_is_dated_once_by_its_event(case):
+@pytest.mark.parametrize(
+    ("case", "event"),
+    [
+        case_parameter("field/night/09-firewall", "22:53:37 deploy ran sudo nft -f"),
+        case_parameter("field/live/blackhole-route", "13:09:36 mara ran sudo ip route add blackhole"),
+    ],
+    indirect=["case"],
+)
+def test_a_command_in_the_headline_is_dated_once_by_its_event(case, event):
     text = screen(case)
-    assert text.count("22:53:37 deploy ran sudo nft -f") == 1
+    assert text.count(event) == 1
     assert "That change was made" not in text
 
 

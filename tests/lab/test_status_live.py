@@ -1,5 +1,6 @@
 """`ha-report status` on the nodes of a real cluster."""
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -76,7 +77,7 @@ def test_a_fault_that_was_repaired_does_not_lead(pair):
     assert f"The address {ADDRESS} was gone" in told
     assert "could not start" not in told
     assert "cidr_netmask=16 is wider" not in told
-    assert "cidr_netmask=16 is wider" in listed
+    assert re.search(r"r_ip could not start on \w+ or \w+ after root set cidr_netmask=16", listed)
     assert "the same repair" not in screen
 
 

@@ -5,8 +5,10 @@ import time
 
 import pytest
 
+from ha_report.cluster.time_tolerances import USUAL_LOSS_DETECTION
 from ha_report.commands import live_cluster
 from ha_report.commands.status_collection import collect
+from ha_report.common.times import SECOND
 from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.reading.read_sources import read_cluster_data
 from tests.lab import live
@@ -33,7 +35,8 @@ def shows_online(lab, node, members):
 
 
 def wait_until_apart(lab):
-    time.sleep(3 * TOKEN_S + 5)  # until then, a node that has just started counts as joining
+    # Until then, a node that has just started counts as joining.
+    time.sleep(max(USUAL_LOSS_DETECTION / SECOND, 3 * TOKEN_S) + 5)
     assert until(lambda: all(shows_online(lab, node, node) for node in NODES))
 
 
