@@ -1,5 +1,7 @@
 """What people did about a fault, and whether it helped."""
 
+import re
+
 import pytest
 
 from ha_report.facts.all_facts import fact_with_id
@@ -63,4 +65,4 @@ def test_starting_the_node_whose_absence_cost_the_quorum_is_a_repair(case):
 def test_a_fatal_error_is_not_called_a_rule_and_has_one_repair(case):
     roles = [link.role.value for link in case.report.main_incident.account]
     assert roles == ["trigger", "fault", "obstacle", "repair", "response"]
-    assert "rule" not in postmortem(case)
+    assert not re.search(r"\brules?\b", postmortem(case))
