@@ -42,7 +42,7 @@ _HINT_BY_LITERAL = {
     **{word: word + rb"(?:\w+ )?[\w$#]+/" for word in (b"connect ", b"CONNECT ", b"conn ", b"CONN ")},
     b"://": rb"://\S*(?:[@?]|hooks?/)",
     b"line ": rb"line \d",
-    b"nvalid user ": rb"nvalid user \S*[!#$%&*+=?^~]",
+    b"nvalid user ": rb"nvalid user [^\n]*[!#$%&*+=?^~@]",
     b"432:": rb":\d\d?432:",
     b"]:25": rb"\]:25\d?[ \t]",
 }

@@ -1,8 +1,7 @@
 r"""Secrets in the logs of services, which quote their own configuration and command lines: one row each.
 
 Sources: config.c of Redis and cache_cf.cc of Squid (the line that they refuse), wsrep_sst.cc of MariaDB, amqp_client.hrl
-of RabbitMQ, the action line of rsyslog's ommysql, QEMU's secret object, heartbeat/oracle of resource-agents, and
-the refusals of sshd, login(1) and pam_succeed_if.
+of RabbitMQ, the action line of rsyslog's ommysql, QEMU's secret object, and heartbeat/oracle of resource-agents.
 """
 
 from collectors.redaction.patterns.model import REST_OF_COMMAND, SecretPattern
@@ -11,8 +10,6 @@ WORD = rb"""(?:"(?P<a>[^"\n]{1,400})"|(?P<b>[^\s"';]{1,400}))"""  # of a configu
 SQL_WORD = rb"(?P<a>\w[^\s\"';]{1,200})"  # Oracle and HANA take a password without quotes
 RULES = rb"(?:[^\s>#][^\s]{0,200} ){1,30}"  # of a user of Redis
 PASSWORDS = rb"(?:[>#](?P<a>\S{1,200}))(?: [>#](?P<b>\S{1,200}))?(?: [>#](?P<c>\S{1,200}))?"
-# No login has these characters, so somebody has typed a password at the wrong prompt.  A machine's account ends in $.
-NO_LOGIN = rb"(?=\S{0,100}?(?:[!#%&*+=?^~]|\$[^\s',]))"
 
 SERVICES = (
     SecretPattern("password", (b"\nuser ", b" on >", b" on ~"), rb"(?:\nuser \S{1,80} (?=[^\n]{0,400}?\bo(?:n|ff) )" + RULES + rb"| on (?:[~&+-]\S{0,80} ){1,8}| on (?=>\S{1,200} (?:[~&+>-]|all)))" + PASSWORDS, "\nuser ha ~* +@all on >«Kx7.pQ2»"),
@@ -31,6 +28,4 @@ SERVICES = (
     SecretPattern("password", (b"CONNECT TO ", b"connect to "), rb"(?i:connect to \S{1,200} identified by (?!values ))" + SQL_WORD, "CREATE DATABASE LINK far CONNECT TO app IDENTIFIED BY «Kx7pQ2» USING 'far'"),
     SecretPattern("password", (b"KEY MANAGEMENT ", b"key management "), rb"(?i:key management [^\n]{1,200}? identified by (?!external ))" + SQL_WORD, "ADMINISTER KEY MANAGEMENT SET KEYSTORE OPEN IDENTIFIED BY «Kx7pQ2»", (b"IDENTIFIED", b"identified")),
     SecretPattern("password", (b'connect "',), rb'connect "[\w$#]{1,128}"/"(?P<a>[^"\n]{1,200})"', 'connect "monitor"/"«Kx7.pQ2»"'),
-    SecretPattern("password", (b"nvalid user ", b"information about user "), rb"(?:nvalid|information about) user " + NO_LOGIN + rb"(?P<a>\S{1,200})", "Invalid user «Kx7!pQ2» from 192.0.2.7 port 5122", masks_everywhere=False),
-    SecretPattern("password", (b"FAILED LOGIN ",), rb"FAILED LOGIN [^\n]{1,300}? FOR '?" + NO_LOGIN + rb"(?P<a>\S{1,200}?)'?, ", "FAILED LOGIN 1 FROM tty1 FOR «Kx7!pQ2», Authentication failure", masks_everywhere=False),
 )  # fmt: skip

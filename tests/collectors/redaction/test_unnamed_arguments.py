@@ -56,6 +56,9 @@ OTHERS = [
     "FAILED LOGIN (1) on '/dev/tty1' FOR '«Blau%77&x»', Authentication failure",
     "FAILED LOGIN (1) on '/dev/tty1' FOR 'desk7$', Authentication failure",
     "Invalid user ann.lee@example.com from 192.0.2.7 port 5122",
+    "Invalid user «Blau Himmel#8» from 192.0.2.7",
+    "Connection closed by invalid user «P@55w0rd» 2001:db8::7 port 5122 [preauth]",
+    "pgsql(db)[900]: ERROR: Invalid user specified!",
     "Invalid user desk7$ from 192.0.2.7 port 5122",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
