@@ -140,8 +140,10 @@ def _warns_of_lasting_state(data: ClusterData, finding: Finding) -> bool:
     if claim.depth is Depth.ADVICE or claim.topic is Topic.HELD_BACK:
         return True
     is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
-    is_node_outside = is_node_down or finding.node in unjoined_nodes(data)
-    return is_node_outside or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
+    is_state_of_unjoined_node = finding.time is None and finding.node in unjoined_nodes(data)
+    return (
+        is_node_down or is_state_of_unjoined_node or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
+    )
 
 
 def _urgency(data: ClusterData, finding: Finding, rule: Rule) -> Urgency:
