@@ -87,6 +87,10 @@ def test_an_exit_of_corosync_with_an_error_was_not_requested(read, status, onset
     assert [absence.onset for absence in absences_of(read(exited(80, status)), "blue")] == [onset]
 
 
+def test_the_exit_of_a_second_corosync_leaves_its_node_up(read):
+    assert absences_of(read(start(0, node="blue"), exited(80, 18)), "blue") == []
+
+
 @pytest.mark.parametrize(("members", "names"), [("Members[1]: 1", {"1": "red"}), ("Members[2]: 1 2", {})])
 def test_only_a_node_that_is_alone_shows_its_id(read, members, names):
     assert node_names(read(corosync(0, "red", f"[QUORUM] {members}"))) == names
