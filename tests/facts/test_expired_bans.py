@@ -1,4 +1,7 @@
-"""A ban ends with the failure-timeout, although the CIB keeps the fail count until the scheduler runs again."""
+"""A ban ends with the failure-timeout or with the loss of its node, although the CIB keeps a part of the failure."""
+
+import re
+from datetime import UTC, datetime
 
 import pytest
 
@@ -39,3 +42,16 @@ def test_a_ban_holds_until_its_failure_expires(tmp_path, age_s, timeout, on_fail
     )
     with data_of(tmp_path) as data:
         assert bool(present_state(data).facts(FactKind.BANNED)) is is_banned
+
+
+@pytest.mark.parametrize("has_count", [True, False])
+def test_a_lost_node_is_banned_only_while_the_cib_has_its_fail_count(tmp_path, has_count):
+    cib = CIB.format(now=FAILED_S + 120, failed=FAILED_S, timeout="0", on_fail="restart")
+    cib = cib.replace('in_ccm="true" crmd="online" join="member"', 'in_ccm="false" crmd="offline" join="down"')
+    if not has_count:
+        cib = re.sub(r"(?s)<transient_attributes.*</transient_attributes>", "", cib)
+    (tmp_path / "cib.xml").write_text(cib)
+    ban = "pacemaker-schedulerd[89]:  warning: Forcing web away from node01 after 1000000 failures (max=1000000)"
+    (tmp_path / "messages").write_text(f"{datetime.fromtimestamp(FAILED_S, UTC).isoformat()} node02 {ban}\n")
+    with data_of(tmp_path) as data:
+        assert bool(present_state(data).facts(FactKind.BANNED)) is has_count
