@@ -139,11 +139,10 @@ def _warns_of_lasting_state(data: ClusterData, finding: Finding) -> bool:
         return False
     if claim.depth is Depth.ADVICE or claim.topic is Topic.HELD_BACK:
         return True
+    if finding.time is None and finding.node in unjoined_nodes(data):  # a state of a node that cannot join
+        return True
     is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
-    is_state_of_unjoined_node = finding.time is None and finding.node in unjoined_nodes(data)
-    return (
-        is_node_down or is_state_of_unjoined_node or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
-    )
+    return is_node_down or any(fact_with_id(data, fact_id).lasts for fact_id in claim.facts)
 
 
 def _urgency(data: ClusterData, finding: Finding, rule: Rule) -> Urgency:
