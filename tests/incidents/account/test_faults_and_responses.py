@@ -43,10 +43,12 @@ def test_a_failure_before_the_collected_window_is_no_incident(case):
 
 @staged("read-only-disk-no-spare")
 def test_an_undated_exit_is_not_the_cause_of_a_dated_fencing(case):
-    listing = unwrapped(printed("list", case.folder))
-    assert "fenced node02" in listing
-    assert "Pacemaker exited" not in listing
-    assert "Pacemaker exited" in unwrapped(printed("show", case.folder, "--incident", 1))
+    [fencing] = links(case, LinkRole.RESPONSE, FactKind.FENCED)
+    assert fencing.node == "node02"
+    assert "Pacemaker exited" not in unwrapped(printed("list", case.folder))
+    explained = unwrapped(printed("show", case.folder, "--incident", 1))
+    assert "Then: Pacemaker exited" in explained
+    assert "node02 was fenced by node01" in explained
 
 
 @staged("cluster-interface-taken-down")
