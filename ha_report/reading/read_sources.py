@@ -20,7 +20,7 @@ from ha_report.cluster.model.core import (
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.common.phrases import listed
 from ha_report.common.processes import cores
-from ha_report.common.times import local_zone
+from ha_report.common.times import DAY, local_zone
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.messages.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
@@ -179,10 +179,14 @@ def _read_window(
     readings = read(named_roots, zone, local_zone(), options._replace(window=guess))
     if isinstance(asked, Window) or not asked.depends_on_logs:
         return readings, guess
-    window = asked.for_logs(covered_period(readings.inputs, []), zone_of(readings))
+    first_us, last_us = covered_period(readings.inputs, [])
+    has_skipped_logs = any(entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
+    if has_skipped_logs and first_us is not None:
+        first_us -= DAY  # the rotated logs that today did not need may hold the evening before
+    window = asked.for_logs((first_us, last_us), zone_of(readings))
     if window.is_reversed:
         raise ReversedWindow
-    is_partial = readings.partly_read_logs or any(entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
+    is_partial = readings.partly_read_logs or has_skipped_logs
     if window != guess and is_partial:
         scratch = options.scratch and options.scratch.with_name("texts-of-window")
         readings = read(named_roots, zone, local_zone(), options._replace(window=window, scratch=scratch))

@@ -49,9 +49,12 @@ def test_a_time_of_day_is_on_the_last_day_of_old_logs_and_in_their_zone(tmp_path
     assert failed(tmp_path / "ha-log", begin, end) == resources
 
 
-def test_a_compressed_log_that_today_does_not_need_is_read_for_the_last_day(tmp_path):
+@pytest.mark.parametrize("age_s", [0, 3600], ids=["copied together", "rotated earlier"])
+def test_a_compressed_log_that_today_does_not_need_is_read_for_the_last_day(tmp_path, age_s):
     (tmp_path / "ha-log.1.gz").write_bytes(gzip.compress(log_of(TIMES[:2]).encode()))
     (tmp_path / "ha-log").write_text(log_of(TIMES[2:], first=2))
+    modified_ns = (tmp_path / "ha-log").stat().st_mtime_ns - age_s * 10**9
+    os.utime(tmp_path / "ha-log.1.gz", ns=(modified_ns, modified_ns))
     assert failed(tmp_path, "23:13") == ["r1", "r2", "r3"]
 
 
