@@ -159,13 +159,11 @@ def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
 
 
 def _had_good_run(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
-    """Say whether `resource` had a run between the two times that lasted, and was followed by a start without a failure."""
-    all_starts = _good_starts(data, resource)
+    """Say whether `resource` started twice between the two times, at least `SETTLED` apart and with no failure between."""
+    all_starts, failed = _good_starts(data, resource), _failure_times(data, resource)
     starts = all_starts[bisect_left(all_starts, begin_us) : bisect_left(all_starts, end_us)]
     for earlier_us, later_us in pairwise(starts):
-        if later_us - earlier_us >= SETTLED and not any_between(
-            _failure_times(data, resource), earlier_us + 1, later_us
-        ):
+        if later_us - earlier_us >= SETTLED and not any_between(failed, earlier_us + 1, later_us):
             return True
     return False
 

@@ -195,7 +195,7 @@ def _no_cluster_finding(data: ClusterData) -> Finding:
 def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     name = node.name
     stopped = [event for event in events_of(data, "stack-stopped") if event.writer == name][-1:]
-    stopped = [event for event in stopped if not is_exit_with_error(event)]  # that is a daemon's symptom
+    stopped = [event for event in stopped if not is_exit_with_error(event)]  # `daemon_error` reports such an exit
     lost = [event for event in events_of(data, "node-state") if event.node == name and event.value in _LOST_STATES][:1]
     unclean_leaves = events_of(data, "node-left-unclean")[:1] if lost else []
     snapshots = _snapshots_listing(data, name)
