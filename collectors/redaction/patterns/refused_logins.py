@@ -1,6 +1,6 @@
 """Patterns for passwords that somebody typed in place of a login, and that the refusal quotes.
 
-Sources: auth.c, auth2.c and packet.c of OpenSSH; login(1) of util-linux and of shadow; pam_succeed_if(8).
+They cover the messages of sshd, login and pam_succeed_if.
 """
 
 from collections.abc import Iterator
