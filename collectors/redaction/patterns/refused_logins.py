@@ -1,6 +1,6 @@
 """Patterns for passwords that somebody typed in place of a login, and that the refusal quotes.
 
-They cover the messages of sshd, login and pam_succeed_if.
+They cover the messages of sshd, login, pam_succeed_if and pam_faillock.
 """
 
 from collections.abc import Iterator
@@ -9,15 +9,23 @@ from collectors.redaction.patterns.model import SecretPattern
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
-# No login has these.  A machine's account ends in $, and that of a directory has a domain after the @.
-_NOT_OF_A_LOGIN = lazy_compile(rb"[!#%&*+=?^~]|\$.|@\d")
+_DOMAIN = lazy_compile(rb"@(?:[\w-]{1,63}\.){1,8}[A-Za-z]{2,63}$")  # of a directory's account
+_NOT_OF_A_LOGIN = lazy_compile(rb"[!#%&*+=?^~]|\$.|@\d")  # a machine's account ends in $
+_REQUIRED_IN_PASSWORDS = (lazy_compile(rb"[A-Z]"), lazy_compile(rb"[a-z]"), lazy_compile(rb"\d"))
+
 _TYPED = rb"(?P<a>[^\n]{1,200}?)"
-_ADDRESS_OF_CLIENT = rb"(?: from \S{1,253}(?: port \d|\r?$)| [\da-f.:]{3,45} port \d)"
+_WORD_WITH_DIGIT = rb"(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200})"  # which no word of another program's sentence is
+_END_OF_LINE = rb" ?\r?$"
+_END_OF_MESSAGE = rb"(?: \[preauth\]|" + _END_OF_LINE + rb")"
+_FROM_CLIENT = rb" from \S{1,253}(?: port \d|" + _END_OF_LINE + rb")"
+_CLIENT_AT_END = rb' \S{1,253} port \d{1,5}(?:[:"]|' + _END_OF_MESSAGE + rb")"
+_CLIENT = rb"(?:" + _FROM_CLIENT + rb"|" + _CLIENT_AT_END + rb")"
 
 
 def _password_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
-    """Yield the refused name if it cannot be a login."""
-    if _NOT_OF_A_LOGIN.search(text, begin, end):
+    """Yield the refused name if it cannot be a login, or if it meets the usual rules for a password."""
+    name = _DOMAIN.sub(b"", text[begin:end])
+    if _NOT_OF_A_LOGIN.search(name) or all(kind.search(name) for kind in _REQUIRED_IN_PASSWORDS):
         yield begin, end
 
 
@@ -27,8 +35,12 @@ def _refusal(trigger: bytes, regex: bytes, example: str) -> SecretPattern:
 
 
 REFUSED_LOGINS = (
-    _refusal(b"nvalid user ", rb"nvalid user " + _TYPED + _ADDRESS_OF_CLIENT, "Invalid user «Kx7!pQ2» from 192.0.2.7 port 5122"),
-    _refusal(b"userauth_request: ", rb"userauth_request: invalid user " + _TYPED + rb"(?: \[preauth\])?\r?$", "input_userauth_request: invalid user «Kx7!pQ2» [preauth]"),
-    _refusal(b"information about user ", rb"information about user " + _TYPED + rb"\r?$", "error retrieving information about user «Kx7!pQ2»"),
-    _refusal(b"FAILED LOGIN ", rb"FAILED LOGIN [^\n]{1,300}? FOR '?" + _TYPED + rb"'?, [A-Z]", "FAILED LOGIN 1 FROM tty1 FOR «Kx7!pQ2», Authentication failure"),
+    _refusal(b"nvalid user ", rb"nvalid user " + _TYPED + _CLIENT, "Invalid user «Kx7!pQ2» from 192.0.2.7 port 5122"),
+    _refusal(b"nvalid user ", rb"nvalid user " + _WORD_WITH_DIGIT + _END_OF_MESSAGE, "Invalid user «Kx7!pQ2»"),
+    _refusal(b"illegal user ", rb"illegal user " + _TYPED + _CLIENT, "PAM: Authentication failure for illegal user «Kx7!pQ2» from 192.0.2.7"),
+    _refusal(b"userauth_request: ", rb"userauth_request: invalid user " + _TYPED + _END_OF_MESSAGE, "input_userauth_request: invalid user «Kx7!pQ2» [preauth]"),
+    _refusal(b"retrieving information about ", rb"retrieving information about user " + _TYPED + _END_OF_LINE, "error retrieving information about user «Kx7!pQ2»"),
+    _refusal(b"): User unknown: ", rb"\): User unknown: " + _TYPED + _END_OF_LINE, "pam_faillock(sshd:auth): User unknown: «Kx7!pQ2»"),
+    _refusal(b"FAILED LOGIN ", rb"FAILED LOGIN [^\n]{1,300}? FOR '?" + _TYPED + rb"'?, ", "FAILED LOGIN 1 FROM tty1 FOR «Kx7!pQ2», Authentication failure"),
+    _refusal(b"LOGIN TRIES ", rb"LOGIN TRIES [^\n]{1,300}? FOR '?" + _TYPED + rb"(?:'\r?$|, )", "TOO MANY LOGIN TRIES (5) on '/dev/tty1' FOR '«Kx7!pQ2»'"),
 )  # fmt: skip

@@ -60,6 +60,18 @@ OTHERS = [
     "Connection closed by invalid user «P@55w0rd» 2001:db8::7 port 5122 [preauth]",
     "pgsql(db)[900]: ERROR: Invalid user specified!",
     "Invalid user desk7$ from 192.0.2.7 port 5122",
+    "Invalid user «P@ssw0rd» from 192.0.2.7 ",
+    "Invalid user «Sonnenblume24» from 192.0.2.7 port 5122",
+    "Invalid user oracle19 from 192.0.2.7 port 5122",
+    "Invalid user ann7@163.EXAMPLE.COM from 192.0.2.7 port 5122",
+    "Connection closed by invalid user «sun!flower» fe80::1%eth0 port 5122 [preauth]",
+    "Disconnected from invalid user «sun!flower» UNKNOWN port 65535 [preauth]",
+    "Disconnecting invalid user «sun!flower» 192.0.2.7 port 5122: Too many authentication failures [preauth]",
+    "Disconnecting invalid user «sun!flower7» [preauth]",
+    '{"MESSAGE": "input_userauth_request: invalid user «sun!flower» [preauth]", "_PID": "7"}',
+    "FAILED LOGIN 1 FROM tty1 FOR «sun!flower», 認証失敗",
+    "TOO MANY LOGIN TRIES (3) FROM tty1 FOR «sun!flower», Authentication failure",
+    "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
 SECRETS = ["sunflower", "48151623", "blue-harbor-lamp", "Tr0ub4dor!3"]
