@@ -235,5 +235,6 @@ def _is_site_in_capitals(name: bytes, tld: bytes) -> bool:
 
 
 def is_private(name: bytes) -> bool:
-    """Return whether a name could identify a site."""
-    return not (PUBLIC_NAME.fullmatch(name) or HEXADECIMAL.fullmatch(name))
+    """Return whether a name could identify a site.  A number cannot, such as the value of fail-count-web_ip."""
+    is_number = name == b"INFINITY" or HEXADECIMAL.fullmatch(name)
+    return not (is_number or PUBLIC_NAME.fullmatch(name))

@@ -131,3 +131,11 @@ def test_the_hosts_of_drbd_are_replaced(text):
 
 def test_a_sentence_before_a_brace_names_no_host_of_drbd():
     assert anonymous("gave up on invoices {7}") == "gave up on invoices {7}"
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "stays"), [("fail-count-web_ip", "INFINITY", True), ("server_ip", "infinity", False)]
+)
+def test_an_infinite_fail_count_of_an_address_is_no_host(name, value, stays):
+    cib = f'<cib><nvpair id="a" name="{name}" value="{value}"/></cib>'
+    assert (f'value="{value}"' in anonymous(cib)) is stays
