@@ -13,7 +13,7 @@ if sys.version_info < (3, 15):  # noqa: UP036
         'use a newer one, or the portable tarball, which has its own (see "Install" in README.md).'
     )
 
-__version__ = "0.12.0"  # the latest release, for a bare checkout
+__version__ = "0.13.0"  # the latest release, for a bare checkout
 try:
     from ha_report._version import __version__ as _built  # written when a wheel is built, and by an editable install
 except ModuleNotFoundError:
