@@ -19,6 +19,7 @@ from collectors.redaction.excerpts import Excerpts
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN
+from collectors.redaction.patterns.refused_logins import REFUSED_LOGIN
 from collectors.redaction.patterns.rejected_lines import REJECTED_SETTING
 from collectors.redaction.patterns.resource_arguments import PARAMETER_ARGUMENTS
 from collectors.redaction.patterns.typed_commands import TYPED_ARGUMENTS
@@ -165,6 +166,8 @@ class Redactor:
     def remember(self, text: bytes, secrets: Sequence[Secret]) -> None:
         """Remember the secrets that were found in `text`, to mask them elsewhere."""
         for secret in secrets:
+            if secret.name == REFUSED_LOGIN:  # anybody can type the name of a node or resource there
+                continue
             value = text[secret.begin : secret.end]
             is_argument = secret.name in POSITIONAL_KINDS
             if not is_argument and self.finder.is_secret_name(secret.name.encode()):

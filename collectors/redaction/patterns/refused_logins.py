@@ -9,29 +9,33 @@ from collectors.redaction.patterns.model import SecretPattern
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
-_DOMAIN = lazy_compile(rb"@(?:[\w-]{1,63}\.){1,8}[A-Za-z]{2,63}$")  # of a directory's account
+REFUSED_LOGIN = "refused login"
+
+_DOMAIN = lazy_compile(rb"@(?:[A-Za-z][\w-]{0,62}\.){1,8}[A-Za-z]{2,63}$")  # of a directory's account
 _NOT_OF_A_LOGIN = lazy_compile(rb"[!#%&*+=?^~]|\$.|@\d")  # a machine's account ends in $
 _REQUIRED_IN_PASSWORDS = (lazy_compile(rb"[A-Z]"), lazy_compile(rb"[a-z]"), lazy_compile(rb"\d"))
 
 _TYPED = rb"(?P<a>[^\n]{1,200}?)"
-_WORD_WITH_DIGIT = rb"(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200})"  # which no word of another program's sentence is
-_END_OF_LINE = rb" ?\r?$"
+_WORD_WITH_DIGIT = rb"(?![a-z]{1,20}=)(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200}?)"  # unlike "specified!" and "uid=7"
+_END_OF_LINE = rb'(?: ?\r?$|"(?:, ?"| ?\}))'  # or of a string in JSON
 _END_OF_MESSAGE = rb"(?: \[preauth\]|" + _END_OF_LINE + rb")"
 _FROM_CLIENT = rb" from \S{1,253}(?: port \d|" + _END_OF_LINE + rb")"
 _CLIENT_AT_END = rb' \S{1,253} port \d{1,5}(?:[:"]|' + _END_OF_MESSAGE + rb")"
-_CLIENT = rb"(?:" + _FROM_CLIENT + rb"|" + _CLIENT_AT_END + rb")"
+_CLIENT = rb"(?:" + _FROM_CLIENT + rb"|" + _CLIENT_AT_END + rb"| [\da-f.:]{3,45} port \d)"
+_BEFORE_REASON = rb"""'?, (?![^\n"]{0,200}, )"""  # the last comma, as a password can have one
 
 
 def _password_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
     """Yield the refused name if it cannot be a login, or if it meets the usual rules for a password."""
     name = _DOMAIN.sub(b"", text[begin:end])
-    if _NOT_OF_A_LOGIN.search(name) or all(kind.search(name) for kind in _REQUIRED_IN_PASSWORDS):
+    is_complex_word = b" " not in name and all(kind.search(name) for kind in _REQUIRED_IN_PASSWORDS)
+    if is_complex_word or _NOT_OF_A_LOGIN.search(name):
         yield begin, end
 
 
 def _refusal(trigger: bytes, regex: bytes, example: str) -> SecretPattern:
     """Return a pattern that masks only in its own line, as anybody who reaches the prompt can choose the text."""
-    return SecretPattern("password", (trigger,), regex, example, masks_everywhere=False, narrow=_password_spans)
+    return SecretPattern(REFUSED_LOGIN, (trigger,), regex, example, masks_everywhere=False, narrow=_password_spans)
 
 
 REFUSED_LOGINS = (
@@ -41,6 +45,6 @@ REFUSED_LOGINS = (
     _refusal(b"userauth_request: ", rb"userauth_request: invalid user " + _TYPED + _END_OF_MESSAGE, "input_userauth_request: invalid user «Kx7!pQ2» [preauth]"),
     _refusal(b"retrieving information about ", rb"retrieving information about user " + _TYPED + _END_OF_LINE, "error retrieving information about user «Kx7!pQ2»"),
     _refusal(b"): User unknown: ", rb"\): User unknown: " + _TYPED + _END_OF_LINE, "pam_faillock(sshd:auth): User unknown: «Kx7!pQ2»"),
-    _refusal(b"FAILED LOGIN ", rb"FAILED LOGIN [^\n]{1,300}? FOR '?" + _TYPED + rb"'?, ", "FAILED LOGIN 1 FROM tty1 FOR «Kx7!pQ2», Authentication failure"),
-    _refusal(b"LOGIN TRIES ", rb"LOGIN TRIES [^\n]{1,300}? FOR '?" + _TYPED + rb"(?:'\r?$|, )", "TOO MANY LOGIN TRIES (5) on '/dev/tty1' FOR '«Kx7!pQ2»'"),
+    _refusal(b"FAILED LOGIN ", rb"FAILED LOGIN [^\n]{1,300}? FOR '?" + _TYPED + _BEFORE_REASON, "FAILED LOGIN 1 FROM tty1 FOR «Kx7!pQ2», Authentication failure"),
+    _refusal(b"LOGIN TRIES ", rb"LOGIN TRIES [^\n]{1,300}? FOR '?" + _TYPED + rb"(?:'\r?$|" + _BEFORE_REASON + rb")", "TOO MANY LOGIN TRIES (5) on '/dev/tty1' FOR '«Kx7!pQ2»'"),
 )  # fmt: skip
