@@ -208,6 +208,17 @@ def test_failed_starts_on_all_nodes_explain_the_wait(incidents):
     assert "After its failed start, web was banned from blue" in obstacles_of(waited)
 
 
+def test_a_ban_from_an_earlier_incident_gives_its_own_time(incidents):
+    ban = "web cannot run on {} due to reaching migration threshold (clean up resource to allow again)"
+    lines = [result(100, "stop"), result(101, "start", "error", "blue"), result(102, "stop", node="blue")]
+    lines += [line(102, "red", ban.format("blue"), "pacemaker-schedulerd"), result(103, "start")]
+    lines += [result(2000, "monitor", "not running"), result(2001, "stop"), result(2002, "start", "error")]
+    lines += [result(2003, "stop"), line(2003, "red", ban.format("red"), "pacemaker-schedulerd"), result(2100, "start")]
+    _, waited = incidents(*lines)
+    assert "web was still banned from blue for a failure at 02:01:41" in obstacles_of(waited)
+    assert "After its failed start, web was banned from red" in obstacles_of(waited)
+
+
 def test_each_outage_of_an_incident_has_its_own_phases(tmp_path):
     lines = [result(0, "start")]
     for second, start_s in ((100, 40), (150, 12)):

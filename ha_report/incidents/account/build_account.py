@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import CONSTRAINT
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING, SLOW_COMMAND
 from ha_report.common.time_bounds import Bounds, at, is_later, is_same_or_later, last_of
 from ha_report.common.times import SECOND
@@ -43,7 +44,7 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, statement_of
-from ha_report.wording.times import time_formatter
+from ha_report.wording.times import time_formatter, when_phrase
 
 
 def account_of(
@@ -251,7 +252,8 @@ def _obstacle_links(
 
     - While the service is still down, a link has no time, unless it is about a change made after the fault.
     - For a past outage, a link is dated when the service became stranded, but not before the fault.  A constraint from
-      before that time is introduced with "An earlier change still applied".
+      before that time is introduced with "An earlier change still applied", and a ban for an earlier failure gives the
+      time of that failure.
     """
     if any(map(_explains_outage, troubles)):
         return
@@ -275,7 +277,20 @@ def _obstacle_links(
             if _is_earlier_constraint(fact, link, ROUNDING if incident.troubles else SLOW_COMMAND):
                 text = Phrase("An earlier change still applied: {what}", what=statement.text)
                 link = link._replace(statement=statement._replace(text=text))
+            elif fact.ban_cause is BanCause.FAILURES and is_later(link.time.time_us, order_of(fact) + SLOW_COMMAND):
+                link = link._replace(statement=statement._replace(text=_earlier_ban_text(data, fact)))
         yield link._replace(holds=holds, states_time=True)
+
+
+def _earlier_ban_text(data: ClusterData, ban: Fact) -> Phrase:
+    """Return the sentence on a `ban` for a failure, for a row that has the time of a later outage."""
+    failure = fact_with_id(data, ban.follows) if ban.follows else ban
+    return Phrase(
+        "{resource} was still banned from {node} for a failure {when|}",
+        resource=ban.resource,
+        node=ban.node,
+        when=when_phrase(failure.begin, time_formatter(data)),
+    )
 
 
 def _explains_outage(explained: ExplainedLink) -> bool:

@@ -221,7 +221,7 @@ def _steps_to_find_fault(data: ClusterData) -> Iterator[Step]:
     """Yield the steps to find what separates the nodes."""
     if is_heartbeat(data):
         text = Phrase(
-            "On each node, check which links are down, and whether a firewall drops Heartbeat traffic (UDP 694):"
+            "On each node, check which links are down, and whether a firewall drops Heartbeat traffic (by default UDP 694):"
         )
         firewall_rules = [networking.IPTABLES_RULES]
     else:
