@@ -19,9 +19,11 @@ from ha_report.answer.subject import Choice, Subject
 from ha_report.answer.trouble_lines import outage_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.service_state import Outage, ServiceState
 from ha_report.cluster.model.state_causes import Onset
+from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.incidents.client_services import service_name
@@ -328,19 +330,29 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
 
 
 def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
-    """Say whether the headline of `draft` is on a failure that is over, while a node is down on request.
+    """Say whether the headline of `draft` is on a failure that is over, while a node is down or in standby on request.
 
-    Such a headline would read as the reason why the node is down.
+    Such a headline would read as the reason why the node runs nothing.
     """
     finding = draft.headline.finding
-    if draft.services or not state.members.down:
+    if draft.services:
         return False
     if finding is None or finding.resource is None:
         return False
     if not finding.claim.failures or not have_run_since(data, [finding.resource], finding):
         return False
+    if not state.members.down:
+        return _has_later_standby(data, finding)
     absences = present_state(data).facts(FactKind.ABSENT)
     return bool(absences) and all(absence.onset is Onset.REQUEST for absence in absences)
+
+
+def _has_later_standby(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a node is in a standby that began only after the incidents of `finding` were over."""
+    ends_us = (incident.end_us or END_OF_TIME for incident in incidents_about(data, finding))
+    over_us = max(ends_us, default=END_OF_TIME)
+    standbys = present_state(data).facts(FactKind.STANDBY)
+    return any(is_later(standby.begin.earliest_us, over_us) for standby in standbys)
 
 
 def _node_lines(data: ClusterData, causes: Causes, state: ServiceState, draft: _Draft) -> NodeLines | None:

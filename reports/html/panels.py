@@ -98,7 +98,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             entry=entries.get(number),
             is_down=bool(block.services) and is_of_answer,
             owns_finding=finding is not None and finding.number not in anchored,
-            headline=view.answer.maintenance or headline,
+            headline=view.answer.maintenance or block.heading(headline),
             reason=reason,
             explanation=explanation._replace(failure=failure),
             events=list(event_lines(view, block)),

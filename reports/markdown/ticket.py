@@ -140,7 +140,7 @@ def cause_and_remedy_blocks(report: Report, say: Language, printed: set[Hashable
 
 def _cause_pieces(block: Block, report: Report, say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
     finding, is_first = block.headline.finding, block is report.answer.blocks[0]
-    yield [f"# {prose(block.headline.text, say)}", ""]
+    yield [f"# {prose(block.heading(block.headline.text), say)}", ""]
     if block.state and len(report.answer.blocks) > 1:
         yield [f"**{prose(block.state.short_text, say)}**", ""]
     failures = [explanation_of(block, report).failure]

@@ -128,6 +128,12 @@ class Block(NamedTuple):
     node_lines: NodeLines | None = None
     is_past: bool = False  # its service has recovered, while the state above it tells of something else that is wrong
 
+    def heading(self, headline: str) -> str:
+        """Return a wording of its `headline`, labelled if that is past."""
+        if self.is_past:
+            return Phrase("{label}: {text}", label=Phrase("Earlier, recovered"), text=headline)
+        return headline
+
     @property
     def findings(self) -> tuple[Finding, ...]:
         """The findings that it shows, the headline's first."""

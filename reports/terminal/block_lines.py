@@ -29,7 +29,7 @@ def block_lines(block: Block, explanation: Explanation, report: Summary, termina
     """Yield a block without its events and steps."""
     yield ""
     yield from terminal.wrapped(block_heading(block, report.answer), "", _INDENT, "head")
-    yield from headline_lines(block.headline, terminal, is_past=block.is_past)
+    yield from headline_lines(block, terminal)
     yield from lines_below_headline(block, explanation, report, terminal)
     if block.node_lines:
         yield from lines_on_nodes(block.node_lines, terminal)

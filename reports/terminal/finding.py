@@ -11,7 +11,7 @@ from ha_report.results.finding_wording import Aspect
 from reports.findings.block_parts import full_headline
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
-from reports.summary.answer_data import Headline, RelatedTrouble
+from reports.summary.answer_data import Block, Headline, RelatedTrouble
 from reports.summary.summary_data import Summary
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
@@ -35,12 +35,11 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
     return terminal.say.joined(labels, "; ")
 
 
-def headline_lines(headline: Headline, terminal: Terminal, *, is_past: bool = False) -> list[str]:
-    """Return the headline, and how sure its cause is."""
+def headline_lines(block: Block, terminal: Terminal) -> list[str]:
+    """Return the headline of `block`, and how sure its cause is."""
+    headline = block.headline
     confidence = terminal.say(certainty_label(headline.finding)) if headline.finding else ""
-    text = terminal.say.text(headline.text)
-    if is_past:
-        text = terminal.say("{label}: {text}", label=Phrase("Earlier, recovered"), text=headline.text)
+    text = terminal.say.text(block.heading(headline.text))
     return terminal.wrapped(text + terminal.say.aside(confidence), style=headline.severity)
 
 

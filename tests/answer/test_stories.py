@@ -142,6 +142,12 @@ def test_a_failure_that_is_over_is_not_the_reason_why_a_node_is_down():
     assert "Earlier, recovered" not in card("27").text
 
 
+@pytest.mark.parametrize("name", ["index.html", "report.md"])
+def test_the_page_and_the_ticket_also_say_that_the_failure_is_over(name):
+    assert "Earlier, recovered: vip" in card("14").files[name]
+    assert "Earlier, recovered" not in card("27").files[name]
+
+
 def test_a_service_that_was_disabled_after_a_failure_leads_with_that():
     story = card("17")
     assert story.text.startswith("No service runs, as all are stopped on purpose")

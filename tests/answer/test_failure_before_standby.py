@@ -1,0 +1,36 @@
+"""A failure that is over must not read as the reason why a node is in standby."""
+
+import pytest
+
+from tests.support.outputs import printed
+
+STATUS = """\
+Cluster Summary:
+  * Stack: corosync
+  * Current DC: red (version 2.1.5-a3f44794f94) - partition with quorum
+  * Last updated: Mon Nov 23 03:10:00 2026
+  * 2 nodes configured
+  * 1 resource instance configured
+
+Node List:
+  * Node blue: standby
+  * Online: [ red ]
+
+Full List of Resources:
+  * web\t(ocf:heartbeat:apache):\t Started red
+"""
+RESULTS = {"01:00:00": "start: ok", "02:00:00": "monitor: not running", "02:00:01": "stop: ok", "02:00:05": "start: ok"}
+
+
+@pytest.mark.parametrize(("standby_at", "is_labelled"), [("03:00:00", True), ("01:30:00", False)])
+def test_a_failure_is_called_earlier_if_the_standby_came_after_it(tmp_path, standby_at, is_labelled):
+    messages = {standby_at: "sudo:  ann : PWD=/ ; USER=root ; COMMAND=/usr/sbin/crm node standby blue"}
+    for time, result in RESULTS.items():
+        operation, outcome = result.split(": ")
+        messages[time] = f"pacemaker-controld[9]:  notice: Result of {operation} operation for web on red: {outcome}"
+    log = [f"2026-11-23T{time}.000000+00:00 red {text}\n" for time, text in sorted(messages.items())]
+    (tmp_path / "messages").write_text("".join(log))
+    (tmp_path / "crm_mon.txt").write_text(STATUS)
+    screen = printed("show", tmp_path)
+    assert "web failed its monitor on red" in screen
+    assert ("Earlier, recovered: web" in screen) is is_labelled
