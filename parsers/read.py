@@ -321,7 +321,7 @@ def _add_sudo_commands(dated: DatedFile, collected_us: int, readings: Readings) 
         return
     last_us = None
     if log.last and not log.last.dated:  # the year of the last line also dates the commands before it
-        last_us = dated.log.with_year(log.last.time_us)
+        last_us = log.last.in_year(dated.log.calendar.years).time_us
     time = NodeTime(dated.zone, last_us or collected_us)
     by_node: dict[str | None, list[SudoCommand]] = defaultdict(list)
     for host, command in sudo_lines.commands(sudo_lines.limit_lines(log.sudo_lines), entry.path, time):

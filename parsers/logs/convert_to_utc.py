@@ -5,7 +5,7 @@ line that gives the same second as wall clock time and as seconds since 1970.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import tzinfo
 from functools import cached_property
 from itertools import pairwise
@@ -124,19 +124,23 @@ class DatedLog:
             events.append(tuple.__new__(Event, row))  # as Event._make does, without a call for each of many events
         return events
 
-    def naive_times(self) -> tuple[list[int], ...]:
-        """Return the naive times of the events, and those of the samples, in the order of their lines."""
-        log = self._log
-        rows = zip(log.times, log.absolute, strict=True) if not all(log.absolute) else ()
-        event_times = [time_us for time_us, absolute in rows if not absolute and time_us is not None]
-        return event_times, [sample.time_us for sample in log.samples if not sample.absolute]
+    def naive_times(self) -> Iterator[tuple[list[int], bool]]:
+        """Yield series of naive times in the order of their lines, each with whether its times have a year.
 
-    def with_year(self, naive_us: int) -> int:
-        """Add the log's year to a value from `naive_times`."""
-        first = self._log.first
-        if first is None or first.dated:
-            return naive_us
-        return add_years(naive_us, self.calendar.years)
+        Events and samples have separate series, and so have the lines with and without a year.
+        """
+        log = self._log
+        events = zip(log.times, log.absolute, log.dated, strict=True) if not all(log.absolute) else ()
+        for moments in (events, log.samples):
+            series: dict[bool, list[int]] = {False: [], True: []}
+            for time_us, absolute, dated in moments:
+                if not absolute and time_us is not None:
+                    series[bool(dated)].append(time_us)
+            yield from ((times, has_year) for has_year, times in series.items())
+
+    def with_year(self, naive_us: int, has_year: bool) -> int:
+        """Add the log's year to a value from `naive_times`, unless it has one."""
+        return naive_us if has_year else add_years(naive_us, self.calendar.years)
 
     @cached_property
     def _instants(self) -> list[int | None]:

@@ -84,6 +84,8 @@ def latest_yearless_time(log: ParsedLog) -> int | None:
     ]
     if log.last is not None and not log.last.dated:
         undated.append(log.last.time_us)
+    if not undated:  # Heartbeat's own lines lack the year that its scripts write to the same log
+        undated = [moment.time_us for moment in (log.first, *log.samples) if moment and not moment.dated]
     return max(undated, default=None)
 
 

@@ -102,6 +102,19 @@ def test_a_jump_of_an_hour_when_clocks_change_is_no_time_that_passed(tmp_path, b
 
 
 @pytest.mark.parametrize(
+    "times",
+    [
+        ("Mar 29 01:00:00", "2026-03-29T01:59:59", "2026-03-29T03:00:00"),
+        ("2026-03-29T01:00:00", "Mar 29 01:59:59", "Mar 29 03:00:00"),
+    ],
+)
+def test_a_change_of_the_clocks_is_found_in_a_log_in_which_only_some_lines_have_a_year(tmp_path, times):
+    data = read(tmp_path, {"messages": log(*zip(times, (CRON, result("stop"), result()), strict=True))})
+    stop, start = data.event_rows
+    assert start.time_us - stop.time_us == 1_000_000
+
+
+@pytest.mark.parametrize(
     "other",
     [
         pytest.param(log(("Mar 29 02:30:00", result(node="node02")), host="node02"), id="a line in that hour"),

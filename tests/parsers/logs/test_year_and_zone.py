@@ -76,6 +76,11 @@ def test_lines_without_a_year_are_dated_also_between_lines_that_have_one():
     assert [event.time_us for event in log.events()] == [us("2026-11-22 11:00"), us("2026-11-23 11:00")]
 
 
+def test_a_line_that_is_no_event_gets_its_year_although_all_events_have_one():
+    log = dated(log_of("Nov 23 10:59:00 node01 shop: ready", f"2026-11-23T11:00:00 {ERROR}"))
+    assert log.span() == (us("2026-11-23 10:59"), us("2026-11-23 11:00"))
+
+
 def test_a_line_without_a_host_is_of_the_node_of_its_file():
     log = dated(log_of(f"Nov 23 02:01:34 {ERROR}", "Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: [findif] failed"))
     assert [event.node for event in log.events()] == ["node01", "node09"]

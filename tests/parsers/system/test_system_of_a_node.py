@@ -4,6 +4,7 @@ import pytest
 
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.times import instant
 from ha_report.errors import NothingToRead
 from ha_report.reading.read_sources import read_cluster_data
 from parsers.logs.log_file import read_blocks
@@ -50,6 +51,12 @@ def test_sudo_s_lines_in_logs_are_commands_once_and_no_events(read):
     ]
     assert len(data.event_rows) == 1
     assert not any(entry.undecoded_count for entry in data.inputs)
+
+
+def test_a_command_gets_its_year_in_a_log_whose_first_line_has_one(read):
+    first = f"{instant(AT_US):%Y-%m-%dT%H:%M:%S} node01 shop: ready\n"
+    _, system = read({"node01/syslog": first + sudo("/usr/sbin/reboot")})
+    assert [command.time_us for command in system.sudo_commands] == [AT_US]
 
 
 def test_a_service_that_runs_sudo_all_the_time_does_not_push_out_what_people_typed(read, monkeypatch):
