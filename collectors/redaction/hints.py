@@ -7,7 +7,7 @@ literal, so that few lines reach Python.  It may match too much, but never too l
 import re
 
 from collectors.redaction.detect import search_rows
-from collectors.redaction.patterns.refused_logins import REFUSED_LOGINS
+from collectors.redaction.patterns.refused_logins import REFUSAL_PATTERNS
 
 # Of a command line, only words that look like passwords are masked elsewhere, and these have a capital.
 _CAPITAL_IN_LINE = rb"[^\nA-Z\xc0-\xde]*[A-Z\xc0-\xde]"  # the first one; words are decoded as Latin-1
@@ -50,6 +50,6 @@ _HINT_BY_LITERAL = {
 
 def hints() -> list[bytes]:
     """Return a hint for each literal that announces a secret.  A refused login needs none, as it is not masked elsewhere."""
-    of_refusals = {*pattern.triggers for pattern in REFUSED_LOGINS}
+    of_refusals = {*pattern.triggers for pattern in REFUSAL_PATTERNS}
     literals = [literal for literal, _, _ in search_rows() if literal not in of_refusals]
     return [_HINT_BY_LITERAL.get(literal, re.escape(literal)) for literal in literals]

@@ -12,7 +12,7 @@ from collectors.redaction.patterns.labelled_passwords import LABELLED_PASSWORDS
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.patterns.recorded_commands import AUDITED_COMMANDS
-from collectors.redaction.patterns.refused_logins import REFUSED_LOGINS
+from collectors.redaction.patterns.refused_logins import REFUSAL_PATTERNS
 from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
@@ -37,7 +37,7 @@ SECRET_PATTERNS = (
     *RESOURCE_ARGUMENTS,
     *LOGGED_CALLS,
     *REJECTED_LINES,
-    *REFUSED_LOGINS,
+    *REFUSAL_PATTERNS,
     *SUDO,
     *TYPED_COMMANDS,
     *LABELLED_PASSWORDS,

@@ -80,6 +80,12 @@ OTHERS = [
     '{"MESSAGE": "input_userauth_request: invalid user «sun!flower» [preauth]", "_PID": "7"}',
     "FAILED LOGIN 1 FROM tty1 FOR «sun!flower», 認証失敗",
     "TOO MANY LOGIN TRIES (3) FROM tty1 FOR «sun!flower», Authentication failure",
+    "pam_unix(login:auth): bad username [«-sun]flower!7»]",
+    "pam_unix(login:auth): bad username [-h]",
+    "Change of username or service not allowed: («sun,flower!7»,ssh-connection) -> (root,ssh-connection) [preauth]",
+    "Change of username or service not allowed: (admin,ssh-connection) -> («Sunflower7»,ssh-connection) [preauth]",
+    "pam_unix(pcsd:auth): authentication failure; logname= uid=0 euid=0 tty= ruser= rhost=  user=hacluster",
+    "PAM 2 more authentication failures; logname= uid=0 euid=0 tty=ssh ruser= rhost=192.0.2.7  user=«sun!flower»",
     "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
