@@ -207,10 +207,9 @@ class BundleDates:
         for dated in self._logs:
             if dated.log is None:
                 continue
-            for times, has_year in dated.log.naive_times():
-                for quarter in {time_us // ZONE_STEP for time_us in times}:
-                    if begin_us <= dated.log.with_year(quarter * ZONE_STEP, has_year) < end_us:
-                        return True
+            quarters = {time_us // ZONE_STEP for time_us in chain(*dated.log.naive_times())}
+            if any(begin_us <= quarter * ZONE_STEP < end_us for quarter in quarters):
+                return True
         return False
 
     def _align_nodes(self) -> list[str]:
@@ -312,14 +311,11 @@ def _jumps_in(dated: DatedFile) -> Iterable[tuple[int, int]]:
     if log is None:
         return ()
     by_hour = {}
-    for times, has_year in log.naive_times():
+    for times in log.naive_times():
         for before_us, after_us in jumps(times):
             is_forwards = before_us < after_us
-            by_hour[before_us // HOUR, is_forwards, has_year] = before_us, after_us
-    return [
-        (log.with_year(before_us, has_year), log.with_year(after_us, has_year))
-        for (_, _, has_year), (before_us, after_us) in by_hour.items()
-    ]
+            by_hour[before_us // HOUR, is_forwards] = before_us, after_us
+    return by_hour.values()
 
 
 def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockChange]:

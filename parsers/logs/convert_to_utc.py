@@ -5,9 +5,9 @@ line that gives the same second as wall clock time and as seconds since 1970.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from datetime import tzinfo
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
@@ -124,23 +124,20 @@ class DatedLog:
             events.append(tuple.__new__(Event, row))  # as Event._make does, without a call for each of many events
         return events
 
-    def naive_times(self) -> Iterator[tuple[list[int], bool]]:
-        """Yield series of naive times in the order of their lines, each with whether its times have a year.
-
-        Events and samples have separate series, and so have the lines with and without a year.
-        """
+    def naive_times(self) -> tuple[list[int], ...]:
+        """Return the naive times of the events, and those of the samples, in their true year and in the order of their lines."""
         log = self._log
         events = zip(log.times, log.absolute, log.dated, strict=True) if not all(log.absolute) else ()
-        for moments in (events, log.samples):
-            series: dict[bool, list[int]] = {False: [], True: []}
-            for time_us, absolute, dated in moments:
-                if not absolute and time_us is not None:
-                    series[bool(dated)].append(time_us)
-            yield from ((times, has_year) for has_year, times in series.items())
+        return self._in_true_year(events), self._in_true_year(log.samples)
 
-    def with_year(self, naive_us: int, has_year: bool) -> int:
-        """Add the log's year to a value from `naive_times`, unless it has one."""
-        return naive_us if has_year else add_years(naive_us, self.calendar.years)
+    def _in_true_year(self, moments: Iterable[tuple[int | None, int, int]]) -> list[int]:
+        """Return the times of the `moments` that lack a zone.  A moment has the fields of a LineTime."""
+        midnight_us = cache(lambda day: add_years(day * DAY, self.calendar.years))
+        return [
+            time_us if dated else midnight_us(time_us // DAY) + time_us % DAY
+            for time_us, absolute, dated in moments
+            if not absolute and time_us is not None
+        ]
 
     @cached_property
     def _instants(self) -> list[int | None]:

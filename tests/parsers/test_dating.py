@@ -106,6 +106,7 @@ def test_a_jump_of_an_hour_when_clocks_change_is_no_time_that_passed(tmp_path, b
     [
         ("Mar 29 01:00:00", "2026-03-29T01:59:59", "2026-03-29T03:00:00"),
         ("2026-03-29T01:00:00", "Mar 29 01:59:59", "Mar 29 03:00:00"),
+        ("Mar 29 01:00:00", "Mar 29 01:59:59", "2026-03-29T03:00:00"),
     ],
 )
 def test_a_change_of_the_clocks_is_found_in_a_log_in_which_only_some_lines_have_a_year(tmp_path, times):
