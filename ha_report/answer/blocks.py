@@ -325,11 +325,11 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
         steps=tuple(draft.steps),
         resources=tuple(sorted(resources)),
         node_lines=_node_lines(data, causes, state, draft),
-        is_past=_is_past_beside_absence(data, state, draft),
+        is_past=_is_past_beside_idle_node(data, state, draft),
     )
 
 
-def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
+def _is_past_beside_idle_node(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
     """Say whether the headline of `draft` is on a failure that is over, while a node is down or in standby on request.
 
     Such a headline would read as the reason why the node runs nothing.
@@ -342,17 +342,18 @@ def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draf
     if not finding.claim.failures or not have_run_since(data, [finding.resource], finding):
         return False
     if not state.members.down:
-        return _has_later_standby(data, finding)
+        return _has_only_later_standbys(data, state, finding)
     absences = present_state(data).facts(FactKind.ABSENT)
     return bool(absences) and all(absence.onset is Onset.REQUEST for absence in absences)
 
 
-def _has_later_standby(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a node is in a standby that began only after the incidents of `finding` were over."""
+def _has_only_later_standbys(data: ClusterData, state: ServiceState, finding: Finding) -> bool:
+    """Say whether nodes are in standby, and each only since the incidents of `finding` were over."""
     ends_us = (incident.end_us or END_OF_TIME for incident in incidents_about(data, finding))
     over_us = max(ends_us, default=END_OF_TIME)
     standbys = present_state(data).facts(FactKind.STANDBY)
-    return any(is_later(standby.begin.earliest_us, over_us) for standby in standbys)
+    later = {standby.node for standby in standbys if is_later(standby.begin.earliest_us, over_us)}
+    return bool(later) and later.issuperset(state.members.standby)
 
 
 def _node_lines(data: ClusterData, causes: Causes, state: ServiceState, draft: _Draft) -> NodeLines | None:

@@ -129,7 +129,7 @@ class Block(NamedTuple):
     is_past: bool = False  # its service has recovered, while the state above it tells of something else that is wrong
 
     def heading(self, headline: str) -> str:
-        """Return a wording of its `headline`, labelled if that is past."""
+        """Return `headline`, with a label if the failure is over."""
         if self.is_past:
             return Phrase("{label}: {text}", label=Phrase("Earlier, recovered"), text=headline)
         return headline

@@ -68,7 +68,8 @@ def _head_rows(report: Summary, terminal: Terminal) -> list[str]:
     answer = report.answer
     above = replace(report, answer=answer._replace(state_lines=state_above_blocks(answer)))
     heading = terminal.wrapped(block_heading(answer.blocks[0], answer), "", "  ", "head")[:_FIRST_ROWS]
-    return [*_state_rows(above, terminal), "", *heading, *_title_rows(answer.headline.text, answer.headline, terminal)]
+    title = answer.blocks[0].heading(answer.headline.text)
+    return [*_state_rows(above, terminal), "", *heading, *_title_rows(title, answer.headline, terminal)]
 
 
 def _state_rows(report: Summary, terminal: Terminal) -> list[str]:
