@@ -31,7 +31,11 @@ _HEXADECIMAL = lazy_compile(r"(?:0x)?(?:[0-9a-f]{7,}|[0-9A-F]{7,})")
 # Positions in a log, pointers, and what stands in for a digest or a MAC address.
 _POSITION_OR_DIGEST = lazy_compile(r"(?:0x)?(?:0{6}.*|[fF]{8}.*)|0x(?:5[56]|7f)[0-9a-f]{10}|02[0-9a-f]{10}")
 _PART_OF_ADDRESS = lazy_compile(r"[0-9a-f]{2,4}|[0-9A-F]{2,4}")
-_IN_ADDRESS = lazy_compile(r"(?<=[0-9A-Fa-f:]:)|(?<=\d\.)|\w+:[0-9A-Fa-f:]")
+# An IPv6 or MAC address, or the two numbers of a device.  Neither rsc:db01 nor the instance db01:0 is one.
+_ADDRESS = lazy_compile(
+    r"(?i)(?<![^\W_])(?:(?:[0-9a-f]{0,4}:){2,16}[0-9a-f]{0,4}|[0-9a-f]{2,4}:[0-9a-f]{2,4})(?![^\W_])"
+)
+_AFTER_NUMBER_AND_DOT = lazy_compile(r"(?<=\d\.)")
 _OPTION = lazy_compile(r"(?<=\s-)[A-Za-z]{2,3}(?![\w-])")
 _ISO_DURATION = lazy_compile(r"P(?=.*\d)(?:\d{1,5}[YMWDHS]){0,4}(?:T(?:\d{1,5}[HMS]){1,3})?")
 _LABEL_OF_DURATION = lazy_compile(
@@ -238,13 +242,20 @@ def _kind_of_number(line: str, token: Token) -> Kind | None:
 
 def _is_known_by_place(line: str, token: Token) -> bool:
     """Return whether `token` is a command's options, a build, a duration, or a part of an address with its pseudonym."""
-    if _PART_OF_ADDRESS.fullmatch(token.text) and _IN_ADDRESS.match(line, token.begin):
+    if _PART_OF_ADDRESS.fullmatch(token.text) and _is_in_address(line, token):
         return True
     if _HEXADECIMAL.fullmatch(token.text) and line.endswith(("Build: ", "build ", "| build="), 0, token.begin):
         return True
     if _ISO_DURATION.fullmatch(token.text):  # without its label, P1D may be a system of SAP
         return _LABEL_OF_DURATION.search(line, max(0, token.begin - 64), token.begin) is not None
     return _OPTION.match(line, token.begin) is not None
+
+
+def _is_in_address(line: str, token: Token) -> bool:
+    if _AFTER_NUMBER_AND_DOT.match(line, token.begin):
+        return True
+    nearby = _ADDRESS.finditer(line, max(0, token.begin - 64), token.end + 64)
+    return any(address.start() <= token.begin < address.end() for address in nearby)
 
 
 def _kind_by_place(line: str, token: Token) -> Kind:
