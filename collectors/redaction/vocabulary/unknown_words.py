@@ -31,9 +31,9 @@ _HEXADECIMAL = lazy_compile(r"(?:0x)?(?:[0-9a-f]{7,}|[0-9A-F]{7,})")
 # Positions in a log, pointers, and what stands in for a digest or a MAC address.
 _POSITION_OR_DIGEST = lazy_compile(r"(?:0x)?(?:0{6}.*|[fF]{8}.*)|0x(?:5[56]|7f)[0-9a-f]{10}|02[0-9a-f]{10}")
 _PART_OF_ADDRESS = lazy_compile(r"[0-9a-f]{2,4}|[0-9A-F]{2,4}")
-# An IPv6 or MAC address, or the two numbers of a device.  Neither rsc:db01 nor the instance db01:0 is one.
+# An IPv6 or MAC address, or the two numbers of a device.  In rsc:db01 and db01:5432, db01 is a name.
 _ADDRESS = lazy_compile(
-    r"(?i)(?<![^\W_])(?:(?:[0-9a-f]{0,4}:){2,16}[0-9a-f]{0,4}|[0-9a-f]{2,4}:[0-9a-f]{2,4})(?![^\W_])"
+    r"(?i)(?<![^\W_])(?:(?:[0-9a-f]{0,4}:){2,16}[0-9a-f]{0,4}|[0-9a-f]{2}:[0-9a-f]{2}|\d{4}:[0-9a-f]{4})(?![^\W_])"
 )
 _AFTER_NUMBER_AND_DOT = lazy_compile(r"(?<=\d\.)")
 _OPTION = lazy_compile(r"(?<=\s-)[A-Za-z]{2,3}(?![\w-])")

@@ -40,3 +40,16 @@ def test_the_map_lists_in_order_what_was_replaced_and_nothing_that_stayed():
     listed = json.loads(pseudonyms.as_json())
     assert list(listed["hosts"].items()) == [("kyoto", "host2"), ("osaka", "host1")]
     assert listed["addresses"] == {"10.1.2.3": replaced}
+
+
+@pytest.mark.parametrize("label", ["IPv6:", "addr:", "mac:", "interface:"])
+@pytest.mark.parametrize("address", ["2001:db8:17::5", "9a:0c:31:5b:1a:02"])
+def test_an_address_has_the_same_pseudonym_after_a_label(label, address):
+    labelled, bare = Pseudonyms().pseudonymise(f"{label}{address} {address}".encode()).decode().split()
+    assert labelled == label + bare
+    assert bare != address
+
+
+def test_the_end_of_a_longer_row_of_bytes_is_no_address():
+    text = b"MD5:9a:0c:31:5b:1a:02:77:e1:9a:0c:31:5b:1a:02:77:e1"
+    assert Pseudonyms().pseudonymise(text) == text
