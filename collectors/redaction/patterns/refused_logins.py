@@ -20,7 +20,8 @@ _TYPED = rb"(?P<a>" + _CHARACTER + rb"{1,200}?)"
 # Agents and tools also say "invalid user specified!" and "invalid user uid=7", with no client after it.
 _WORD_WITH_DIGIT = rb"(?![gu]id=)(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200}?)"
 
-_END = rb'(?: ?\r?$|(?<!\\)"[]}]{0,4}(?:[ ,]|\r?$))'  # of the line, or of a message that an export has put in quotes
+_END_OF_FIELD = rb'(?<!\\)"(?:[]}]{0,4}(?:,?\r?$|, ?["{])| \w{1,64}=)'  # an export puts the message in quotes
+_END = rb"(?: ?\r?$|" + _END_OF_FIELD + rb")"
 _END_OF_SSHD = rb"(?: \[preauth\]|" + _END + rb")"
 _FROM_CLIENT = rb" from \S{1,253}(?: port \d|" + _END + rb")"
 # sshd describes a connection as "invalid user NAME HOST port N", after one of these words.
@@ -29,7 +30,7 @@ _PAM_FIELDS = rb"(?<!success); logname=\S{0,200} uid=\d{1,10} euid=\d{1,10} tty=
 _TERMINAL = rb"(?:\S{1,253} ){1,5}?FOR "  # with the number of the attempt
 _QUOTED_LOGIN = rb"'" + _TYPED + rb"'(?:, |" + _END + rb")"
 # A password can have a comma, so PAM's reason is known by its first word, or by being last.
-_BARE_LOGIN = rb"(?!')" + _TYPED + rb', (?:Authentication |User |Permission |Have |(?![^\n"]{0,200}, ))'
+_BARE_LOGIN = rb"(?!'[^\n]{1,200}', )" + _TYPED + rb', (?:Authentication |User |Permission |Have |(?![^\n"]{0,200}, ))'
 
 
 def _password_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
@@ -51,6 +52,7 @@ REFUSAL_PATTERNS = (
     _refusal(b"nvalid user ", rb"nvalid user " + _WORD_WITH_DIGIT + _END_OF_SSHD, "Invalid user «Kx7!pQ2»"),
     _refusal(b"illegal user ", rb"illegal user " + _TYPED + _FROM_CLIENT, "PAM: Authentication failure for illegal user «Kx7!pQ2» from 192.0.2.7"),
     _refusal(b"userauth_request: ", rb"userauth_request: invalid user " + _TYPED + _END_OF_SSHD, "input_userauth_request: invalid user «Kx7!pQ2» [preauth]"),
+    _refusal(b"userauth-request for user ", rb"userauth-request for user " + _TYPED + rb" service \S{1,64} method ", "debug1: userauth-request for user «Kx7!pQ2» service ssh-connection method none"),
     _refusal(b"service not allowed: (", rb"service not allowed: \(" + _TYPED + rb",ssh-connection\)", "Change of username or service not allowed: («Kx7!pQ2»,ssh-connection)"),
     _refusal(b"-connection) -> (", rb"-connection\) -> \(" + _TYPED + rb",ssh-connection\)", "(root,ssh-connection) -> («Kx7!pQ2»,ssh-connection)"),
     # login, of shadow and of util-linux
@@ -67,5 +69,6 @@ REFUSAL_PATTERNS = (
     _refusal(b"; user (", rb"; user \(" + _TYPED + rb"\) unknown", "pam_unix(sshd:auth): check pass; user («Kx7!pQ2») unknown"),
     _refusal(b"(from getpwnam(", rb"\(from getpwnam\(" + _TYPED + rb"\)\)" + _END, "could not identify user (from getpwnam(«Kx7!pQ2»))"),
     _refusal(b"): received for user ", rb"\): received for user " + _TYPED + rb": \d{1,2} \(", "pam_sss(sshd:auth): received for user «Kx7!pQ2»: 10 (User not known)"),
+    _refusal(b"): Access denied for user ", rb"\): Access denied for user " + _TYPED + rb": \d{1,2} \(", "pam_sss(sshd:account): Access denied for user «Kx7!pQ2»: 10 (User not known)"),
     _refusal(b"): user `", rb"\): user `" + _TYPED + rb"' not found", "pam_userdb(vsftpd:auth): user `«Kx7!pQ2»' not found in the database"),
 )  # fmt: skip

@@ -102,6 +102,9 @@ OTHERS = [
     "pam_sss(sshd:auth): authentication success; logname= uid=0 euid=0 tty=ssh ruser= rhost=::1 user=WebSrv01",
     'Invalid user «sun!","flower» from 192.0.2.7 port 5122',
     'pam_faillock(sshd:auth): User unknown: «Sun"}flower7»',
+    'pam_faillock(sshd:auth): User unknown: «Ab1",cd!x»',
+    'pam_faillock(sshd:auth): User unknown: «ab" Cd7!x»',
+    "FAILED LOGIN 1 FROM tty1 FOR «'Kx7!pQ2», Authentication failure",
     "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
