@@ -183,6 +183,10 @@ class Answer(NamedTuple):
     omits_outages: bool = False  # other services are down than those of the chosen incident
     is_of_excerpt: bool = False  # the whole logs may give other incidents other numbers and lengths
 
+    def heading(self, headline: str) -> str:
+        """Return `headline` with the label of the first block.  The short answer has no blocks."""
+        return self.blocks[0].heading(headline) if self.blocks else headline
+
     @property
     def cluster_events(self) -> list[AccountLink]:
         """The events without the changes and jobs that only a finding names."""

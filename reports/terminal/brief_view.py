@@ -39,6 +39,7 @@ def state_and_headline(report: Summary, terminal: Terminal, *, may_cut: bool = T
     title, finding = report.headline.sentence, report.headline.finding
     if finding and len(title) > LONGEST_TITLE:
         title = full_headline(finding)
+    title = report.answer.heading(title)
     state = _state_rows(report, terminal) if may_cut else state_lines(report, terminal)
     return [*state, *_title_rows(title, report.headline, terminal)]
 
@@ -68,7 +69,7 @@ def _head_rows(report: Summary, terminal: Terminal) -> list[str]:
     answer = report.answer
     above = replace(report, answer=answer._replace(state_lines=state_above_blocks(answer)))
     heading = terminal.wrapped(block_heading(answer.blocks[0], answer), "", "  ", "head")[:_FIRST_ROWS]
-    title = answer.blocks[0].heading(answer.headline.text)
+    title = answer.heading(answer.headline.text)
     return [*_state_rows(above, terminal), "", *heading, *_title_rows(title, answer.headline, terminal)]
 
 

@@ -54,7 +54,7 @@ def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline and its related troubles, each with its whole explanation."""
     say, headline = terminal.say, report.headline
     text = full_headline(headline.finding) if headline.finding and not headline.missing_spare else headline.text
-    yield from terminal.wrapped(report.answer.blocks[0].heading(text), style=headline.severity)
+    yield from terminal.wrapped(report.answer.heading(text), style=headline.severity)
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(say.joined([confidence_of(headline, terminal), rule]), style="soft")
     yield ""
