@@ -49,7 +49,7 @@ def one_fault(case):
     cause = verdict["cause"]
     if first.finding and not first.sentence.startswith(cause["title"][:START_OF_TITLE]):
         yield f"the verdict's cause is {cause['title']!r}"
-    if f"# {prose(report.headline.text, ENGLISH)}" not in ticket.render(report):
+    if f"# {prose(report.answer.heading(report.headline.text), ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
 
 
