@@ -64,7 +64,7 @@ SYSTEM_USERS = frozenset(
     b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
     b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys"
     b" dnsmasq haproxy squid bind tomcat syslog uuidd avahi avahi-autoipd landscape pollinate fwupd-refresh usbmux rtkit"
-    b" colord geoclue dhcpcd libstoragemgmt cockpit-wsinstance".split()
+    b" colord geoclue dhcpcd libstoragemgmt cockpit-wsinstance nscd nslcd".split()
 )
 ALL_WORDS = COMMON | MESSAGE_WORDS | ARCHITECTURES | SERVICE_DEFAULTS
 PUNCTUATION = b".,:;"

@@ -17,6 +17,7 @@ _OF_CLUSTER = (
     r"|(?<=-)(?:rule|expr|expression|operations|[Mm]andatory|INFINITY)(?:-0+)?"
     r"|\A(?:[a-z]|ocf_heartbeat|ocf_pacemaker|PCMK|OCF|OCF_RESKEY|(?:OCF_RESKEY_)?CRM_meta|CRM_alert|HA|SBD)(?=_)"
     r"|(?:0+(?:\.0+)?(?:[dhms]|ms)){1,4}-interval"
+    rf"|\A(?:{_OPERATIONS})_clone"  # as HANA's agents log them
     r"|(?:hana|lpa)_[a-z][a-z0]{2}(?=_)|(?:qb|pe_calc|send_arp|election)(?=-)|(?<=-)0{10}-0+|PGSQL\.0+|(?<=-)(?:podman|docker|rkt)-0+"
 )
 _OF_SYSTEM = (

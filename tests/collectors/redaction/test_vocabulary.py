@@ -40,6 +40,7 @@ def published(text, resources=()):
         "drwxr-xr-x 2 root root     53211 Dec 18 21:13 /etc/corosync/corosync.conf",
         "inet6 fe80::5074:50ff:feba:7940/64 192.0.2.7:50122 02:74:50:ba:79:40 size=73920418 16/B374D848",
         "inet6 addr:fd7a:c3e::b2f/64 [fd7a::9be]:5405 vip_fd7a::9be ::ffff:c0a8:1a07; 0000:3b:00.1 on device fd:1c [8086:10d3]",
+        "INFO: RA ==== end action monitor_clone with rc=1 (0.162.5) (69s)====",
         "ORA-01017: AH00072: FileNotFoundError: password=******~kqzv12 &quot;a\\x2db&quot; failed#012again",
         "version 1.1.16-12.el7-94ff4df 2.1.2-4.el8_6.2-ada5c3b36e2 2.0.1+20190417.13d370ca9-3.6.1-2.0.1+20190417.13d370ca9",
         "[CPG   ] RecurringOp: LogAction: task kworker/0:1:44 hana_h10_op_mode logreplay syncmem",
