@@ -42,6 +42,8 @@ OTHER_WORDS = (
     " kworker kthreadd ksoftirqd kswapd kcompactd khugepaged khungtaskd kauditd kdevtmpfs kblockd kintegrityd kthrotld ksmd"
     " kstrp kmpathd kdmflush cpuhp watchdogd oom_reaper rcu_sched rcu_preempt rcu_gp rcu_par_gp xfsaild jbd2"
 ).split()
+# The C library's errors that begin with a word that is also a name.  Pacemaker Remote reports a wrong key with the last.
+ERROR_TEXTS = ("Key has expired", "Key has been revoked", "Key was rejected by service")
 MONTHS = "January February March April May June July August September October November December".split()
 DAYS = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday".split()
 _SIGN_OF_REGEX = re.compile(r"\(\?|\\[bdsSwW.(\[]|\w\|\w|\[\w\w\]|\w\?|\.[*+]")
@@ -56,7 +58,7 @@ def main() -> None:
     packages.read(lines_of(PACKAGES))
     samples = {sample for text in {*_code_texts(), *_knowledge_texts()} for sample in samples_of(text)}
     uses.add(samples | {sample.capitalize() for sample in samples if _PHRASE.match(sample)})  # many ignore the case
-    uses.add([*keywords.vocabulary(), *OTHER_WORDS, *_times(), *_access_letters()])
+    uses.add([*keywords.vocabulary(), *OTHER_WORDS, *ERROR_TEXTS, *_times(), *_access_letters()])
     lines = [line for word in sorted(uses.counts) if len(word) > 1 for line in _lines_of(word, uses, packages)]
     compounds = compounds_in((sample.replace(" 0 ", "0") for sample in samples), with_numbers=True)
     compounds |= compounds_in([*keywords.vocabulary(), *OTHER_WORDS, *available_timezones()], with_numbers=True)

@@ -1,5 +1,7 @@
 """Only the software's own words stay, and the stand-ins keep kind and shape.  All names and numbers are made up."""
 
+import errno
+import os
 import re
 from xml.etree import ElementTree as ET
 
@@ -100,6 +102,11 @@ def test_names_secrets_and_personal_numbers_go(row):
     match = re.fullmatch("(.+?)".join(map(re.escape, kept)), published(text))
     assert match, published(text)
     assert [part for part in re.findall("«(.*?)»", row) if part in published(text)] == []
+
+
+def test_the_errors_of_the_system_stay():
+    text = "".join(f"failed: {os.strerror(code)}\n" for code in errno.errorcode)
+    assert published(text) == text
 
 
 def test_stand_ins_keep_kind_case_and_shape():
