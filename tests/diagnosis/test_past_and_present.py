@@ -4,6 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.views.build_report import build_report
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import data_of, set_date
 
 STATUS = """Cluster Summary:
@@ -185,3 +186,18 @@ def test_a_node_in_maintenance_is_not_in_standby_and_nobody_watches_its_resource
     report = report_on(cib=cib(attributes=mode))
     assert report.state_lines[0].short_text == "Nothing is reported down"
     assert any("red in maintenance" in line.full_text for line in report.state_lines)
+
+
+def present_obstacles_under_failures(case):
+    return [part.sentence for finding in case.report.findings for part in finding.wording.parts if part.states_hold]
+
+
+@each_case(["field/clusters/qnetd-blocked-then-node-lost"])
+def test_a_later_loss_of_quorum_is_not_the_meaning_of_a_failure_that_was_over(case):
+    assert any(finding.resource == "node04" and finding.claim.failures for finding in case.report.findings)
+    assert present_obstacles_under_failures(case) == []
+
+
+@each_case(["field/excused/peers-ignore-each-other"])
+def test_a_failure_that_lasts_has_the_ban_that_prevents_a_failover(case):
+    assert any("ban-r_app-node02" in sentence for sentence in present_obstacles_under_failures(case))

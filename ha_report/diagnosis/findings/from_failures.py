@@ -317,15 +317,16 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
     """Add the consequences of the failures.  `also_on` lists other nodes with the same fault."""
     first, last = failures[0], failures[-1]
     last_time = last.operations[-1].time
-    is_obsolete = last_time is not None and is_superseded(data, first.resource, microseconds(last_time))
-    limits = () if is_obsolete else failover_limit_parts(data, first)
+    last_us = microseconds(last_time) if last_time else None
+    is_obsolete = last_us is not None and is_superseded(data, first.resource, last_us)
+    limits = () if is_obsolete else failover_limit_parts(data, first, last_us)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     hints = () if finding.basis.names_cause else _hints_from_name(first)
     remedy = _steps_still_needed(data, failures, finding.steps)
     if not finding.basis.names_cause:  # a cause of its own may have outlasted the repair
         remedy = steps_after_shared_repair(data, failures) or remedy
-    if last.operation == "stop" and last.node and last_time:
-        remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
+    if last.operation == "stop" and last.node and last_us is not None:
+        remedy += tuple(rejoin_after_fencing(data, last.node, last_us))
     repair = finding.claim.repair._replace(faulty_nodes=_faulty_nodes(data, failures, also_on))
     finding = finding._replace(
         evidence=merge_evidence(finding.evidence),

@@ -11,6 +11,7 @@ from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failove
 from ha_report.history.last_state import is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
+from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.present_state import present_state
@@ -30,12 +31,14 @@ def active_nodes(data: ClusterData) -> list[str]:
     ]
 
 
-def failover_limit_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
-    """Yield what keeps a failed resource off the other nodes."""
+def failover_limit_parts(data: ClusterData, failure: Failure, last_failed_us: int | None) -> Iterator[Part]:
+    """Yield what keeps a failed resource off the other nodes; not what stopped it later, after it had recovered."""
     if failure.rc == OcfRc.NOT_CONFIGURED:
         yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
     yield from (Part(Aspect.MEANING, sentence, lacks_spare=True) for sentence in no_spare_warning(data, failure))
-    if blocking := obstacles(data).get(failure.resource):
+    blocking = obstacles(data).get(failure.resource)
+    has_recovered = last_failed_us is not None and recovery_after(data, failure.resource, last_failed_us) is not None
+    if blocking and (blocking.is_after_failure or not has_recovered):
         for reason in why_no_failover(blocking):
             yield Part(Aspect.MEANING, reason.text + ".", quotes(data, blocking.sources([reason])), states_hold=True)
 
