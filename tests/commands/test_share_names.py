@@ -82,6 +82,14 @@ def test_a_resource_keeps_its_programs_and_does_not_get_those_of_another():
     assert [matches_program_name(stand_ins()[program], names) for program in ("marigoldd", "snowdrop")] == [True, False]
 
 
+@pytest.mark.parametrize(("options", "stays"), [((), True), (("--hide", "portal"), False)])
+def test_the_program_of_a_resource_keeps_its_name_if_the_resource_does(options, stays):
+    written("in/cib.xml", cib(primitive("portal", "Dummy") + primitive("snowdrop_web", "Dummy")))
+    shared("portald[7]: started", "snowdrop_webd[8]: started", options=options)
+    assert (b"portald[7]" in members()["messages"]) is stays
+    assert b"snowdrop" not in members()["messages"]
+
+
 def test_a_login_that_is_also_a_word_of_the_software_is_replaced():
     shared("sshd[6]: Accepted publickey for mark from 192.0.2.7 port 5022 ssh2", "logger[7]: mark was here")
     assert b"mark" not in members()["messages"]

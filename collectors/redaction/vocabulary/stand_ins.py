@@ -130,9 +130,12 @@ class Likenesses:
     resources: Mapping[str, str] = field(default_factory=dict)  # their real names, and the same with pseudonyms
 
     def stand_in_for(self, word: str, numbered: Mapping[str, str], pseudonyms: Collection[str]) -> str:
-        """Return the stand-in of `word`, by default the `numbered` one.  portald is user1d if portal is user1."""
+        """Return the stand-in of `word`, by default the `numbered` one.  portald is user1d if portal is user1.
+
+        If portal stays, as a word of the software, so does portald.
+        """
         resource = self.resources.get(word.removesuffix("d")) if word.endswith("d") else None
-        if resource is not None and (resource in numbered or resource in pseudonyms):
+        if resource is not None and (resource in numbered or resource in pseudonyms or resource.isalpha()):
             return numbered.get(resource, resource) + "d"
         return self.misspellings.get(word, numbered[word])
 
@@ -149,7 +152,7 @@ def stand_ins_for(
     numbered = _of_words(words, {*taken, *found.like_stand_ins})
     unexplained = set(filterfalse(is_impersonal, found.numbers - found.measures))
     numbered |= _of_numbers(digits | found.personal_numbers | unexplained, found.measures)
-    by_word = {word: likenesses.stand_in_for(word, numbered, taken) for word in numbered}
+    by_word = {word: new for word in numbered if (new := likenesses.stand_in_for(word, numbered, taken)) != word}
     explained = found.personal_numbers & (found.measures | (found.numbers - unexplained))
     names = [word for word, kind in words.items() if kind in _NAMES and word.lower() not in own]
     return StandIns(finder.with_names(names), by_word, frozenset(names), frozenset(explained))
