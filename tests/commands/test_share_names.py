@@ -84,7 +84,7 @@ def test_a_resource_keeps_its_programs_and_does_not_get_those_of_another():
 
 @pytest.mark.parametrize(("options", "stays"), [((), True), (("--hide", "portal"), False)])
 def test_the_program_of_a_resource_keeps_its_name_if_the_resource_does(options, stays):
-    written("in/cib.xml", cib(primitive("portal", "Dummy") + primitive("snowdrop_web", "Dummy")))
+    written("in/cib.xml", cib(primitive("svc_portal", "Dummy") + primitive("snowdrop_web", "Dummy")))
     shared("portald[7]: started", "snowdrop_webd[8]: started", options=options)
     assert (b"portald[7]" in members()["messages"]) is stays
     assert b"snowdrop" not in members()["messages"]

@@ -9,6 +9,7 @@ from itertools import count, filterfalse
 from urllib.parse import unquote
 
 from collectors.redaction.vocabulary.numbers import is_blank, is_impersonal
+from collectors.redaction.vocabulary.tokens import words_and_compounds_in, words_in
 from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
 from ha_report.common.safe_regex import lazy_compile
 
@@ -130,14 +131,16 @@ class Likenesses:
     resources: Mapping[str, str] = field(default_factory=dict)  # their real names, and the same with pseudonyms
 
     def stand_in_for(self, word: str, numbered: Mapping[str, str], pseudonyms: Collection[str]) -> str:
-        """Return the stand-in of `word`, by default the `numbered` one.  portald is user1d if portal is user1.
-
-        If portal stays, as a word of the software, so does portald.
-        """
+        """Return the stand-in of `word`, by default the `numbered` one.  portald is user1d if portal is user1."""
         resource = self.resources.get(word.removesuffix("d")) if word.endswith("d") else None
-        if resource is not None and (resource in numbered or resource in pseudonyms or resource.isalpha()):
+        if resource is not None and (resource in numbered or resource in pseudonyms):
             return numbered.get(resource, resource) + "d"
         return self.misspellings.get(word, numbered[word])
+
+    def staying_daemons(self, numbered: Mapping[str, str]) -> set[str]:
+        """Return the daemons that are called after resources without a stand-in, as portald is after svc_portal."""
+        staying = (name for name in self.resources.values() if numbered.keys().isdisjoint(words_and_compounds_in(name)))
+        return {word + "d" for name in staying for word in words_in(name) if word.isalpha()}
 
 
 def stand_ins_for(
@@ -152,7 +155,8 @@ def stand_ins_for(
     numbered = _of_words(words, {*taken, *found.like_stand_ins})
     unexplained = set(filterfalse(is_impersonal, found.numbers - found.measures))
     numbered |= _of_numbers(digits | found.personal_numbers | unexplained, found.measures)
-    by_word = {word: new for word in numbered if (new := likenesses.stand_in_for(word, numbered, taken)) != word}
+    daemons = likenesses.staying_daemons(numbered)
+    by_word = {word: likenesses.stand_in_for(word, numbered, taken) for word in numbered if word not in daemons}
     explained = found.personal_numbers & (found.measures | (found.numbers - unexplained))
     names = [word for word, kind in words.items() if kind in _NAMES and word.lower() not in own]
     return StandIns(finder.with_names(names), by_word, frozenset(names), frozenset(explained))
