@@ -84,9 +84,9 @@ def claims_of(rows):
 def test_the_archive_of_one_incident_keeps_the_state_and_invents_nothing(case, archives):
     if archives.cut:
         before, after = claims_of(story(case, {})), claims_of(shared_story(archives.cut))
-        assert after - before == set()
-        assert {row for row in before - after if row[0] in ("counts", "placed", "down")} == set()
+        lost = [f"lost: {row}" for row in before - after if row[0] in ("counts", "placed", "down")]
+        hold_to_list("share-cut", case.name, [*lost, *(f"new: {row}" for row in after - before)])
 
 
 def test_each_exception_names_a_bundle():
-    assert excepted_cases("share") <= {*BUNDLES, *LISTED}
+    assert excepted_cases("share", "share-cut") <= {*BUNDLES, *LISTED}

@@ -18,6 +18,7 @@ fewer-files     gives other incidents, or much vaguer ones, from a part of its f
 hindsight       is a series that is told differently in hindsight
 together        is a series whose bundles give other causes when they are read together
 share           tells another story after `share`
+share-cut       gets another state, or a new outage, from `share --incident`
 silencing       loses its trouble beside another paste
 no-cibs         gets a command that interrupts a service only if its CIBs are missing
 scheduler       is one of Pacemaker's test CIBs, for which a plan does not do what it promises
@@ -40,6 +41,7 @@ CHECKS = (
     *DISTRIBUTIONS,
     *("label", "text", "proofreading", "views", "segments", "laws", "present", "no-symptoms", "noise", "blemishes"),
     *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault", "silencing", "more-input"),
+    "share-cut",
 )
 ANYTHING = "..."
 

@@ -24,7 +24,7 @@ BUNDLES = [name for name, folder in (FOLDERS | STAGED).items() if is_bundle(fold
 
 def turns_of_bundles():
     """The bundles of one folder reach nearly the same code, so the release check takes one of each."""
-    failed = failed_cases("share")
+    failed = failed_cases("share", "share-cut")
     turns = turns_of({name: size_of(name) for name in BUNDLES}, failed)
     # Apart, so that the project's own bundles have the same turns with and without the outside data.
     own = one_of_each_folder([name for name in BUNDLES if name not in LISTED])
