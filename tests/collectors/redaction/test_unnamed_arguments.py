@@ -105,6 +105,12 @@ OTHERS = [
     'pam_faillock(sshd:auth): User unknown: «Ab1",cd!x»',
     'pam_faillock(sshd:auth): User unknown: «ab" Cd7!x»',
     "FAILED LOGIN 1 FROM tty1 FOR «'Kx7!pQ2», Authentication failure",
+    '{ "host": "node01", "MESSAGE": "Invalid user «Kx7!pA3» from 192.0.2.7" }',
+    '{ "host": "node01", "MESSAGE": "pam_faillock(sshd:auth): User unknown: «Kx7!pA3»" }',
+    'node01,"pam_unix(sshd:auth): bad username [«Kx7!pA2»]",4,sshd',
+    'msg="Invalid user «Kx7!pA6» from 192.0.2.7" log.level=info',
+    'msg="pam_faillock(sshd:auth): User unknown: bob", host=node01, pid=7',
+    "pam_sss(sshd:account): Access denied for user JSmith2: 6 (Permission denied)",
     "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
