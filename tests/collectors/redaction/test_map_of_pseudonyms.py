@@ -50,6 +50,25 @@ def test_an_address_has_the_same_pseudonym_after_a_label(label, address):
     assert bare != address
 
 
-def test_the_end_of_a_longer_row_of_bytes_is_no_address():
-    text = b"MD5:9a:0c:31:5b:1a:02:77:e1:9a:0c:31:5b:1a:02:77:e1"
-    assert Pseudonyms().pseudonymise(text) == text
+@pytest.mark.parametrize("form", ["vip_{}", "{}: Connection refused", "addr:{}: Connection refused"])
+@pytest.mark.parametrize("address", ["2001:db8:17::5", "2001:db8:17:1:2:3:4:5"])
+def test_an_ipv6_address_is_replaced_whole_in_a_name_and_before_a_message(form, address):
+    addresses = Addresses(b"key")
+    pseudonym = addresses.pseudonymise(address.encode()).decode()
+    assert addresses.pseudonymise(form.format(address).encode()).decode() == form.format(pseudonym)
+
+
+def test_an_ipv6_prefix_before_a_blank_is_replaced():
+    assert b"db8:17" not in Addresses(b"key").pseudonymise(b"route 2001:db8:17:: is gone")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        b"MD5:9a:0c:31:5b:1a:02:77:e1:9a:0c:31:5b:1a:02:77:e1",
+        b"postgres:x:26:26::/var/lib/pgsql:/bin/bash",
+        b"snap:27-01-10-03-12-45",
+    ],
+)
+def test_what_only_resembles_an_address_after_a_label_stays(text):
+    assert Addresses(b"key").pseudonymise(text) == text
