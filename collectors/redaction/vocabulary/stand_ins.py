@@ -18,6 +18,7 @@ _NAMES = (Kind.RESOURCE, Kind.DIRECTORY, Kind.FILE, Kind.NAME)  # these are repl
 _DIGITS = lazy_compile(r"(?:0x)?(?=.*\d)[0-9A-Fa-f]{7,}|[0-9 .,()+-]+|[0-9A-Fa-f]+(?:[:-][0-9A-Fa-f]+){2,}")
 _DIGIT = lazy_compile(r"(?!\A0x)[0-9A-Fa-f]")
 _SYSTEM_ID = lazy_compile(r"[A-Z][A-Z0-9]{2}")  # of SAP, whose agents insist on this form
+_NAME_OF_SERVICE = lazy_compile(r"[A-Za-z]{3,}")
 _PROGRAM = lazy_compile(r"(.+?)(d|ctl|adm|admin)")  # the diagnosis takes shopd and shopctl for programs of shop
 _DRBD_UUID = lazy_compile(r"[0-9A-F]{16}")
 
@@ -140,7 +141,7 @@ class Likenesses:
     def staying_daemons(self, numbered: Mapping[str, str]) -> set[str]:
         """Return the daemons that are called after resources without a stand-in, as portald is after svc_portal."""
         staying = (name for name in self.resources.values() if numbered.keys().isdisjoint(words_and_compounds_in(name)))
-        return {word + "d" for name in staying for word in words_in(name) if word.isalpha()}
+        return {word + "d" for name in staying for word in words_in(name) if _NAME_OF_SERVICE.fullmatch(word)}
 
 
 def stand_ins_for(
