@@ -50,7 +50,7 @@ def test_an_address_has_the_same_pseudonym_after_a_label(label, address):
     assert bare != address
 
 
-@pytest.mark.parametrize("form", ["vip_{}", "{}: Connection refused", "addr:{}: Connection refused"])
+@pytest.mark.parametrize("form", ["vip_{}", "vip_{}_start_0", "{}: Connection refused", "addr:{}: Connection refused"])
 @pytest.mark.parametrize("address", ["2001:db8:17::5", "2001:db8:17:1:2:3:4:5"])
 def test_an_ipv6_address_is_replaced_whole_in_a_name_and_before_a_message(form, address):
     addresses = Addresses(b"key")
