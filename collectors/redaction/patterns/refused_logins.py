@@ -22,7 +22,7 @@ _WORD_WITH_DIGIT = rb"(?![gu]id=)(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200}?)"
 
 _END_OF_FIELD = rb'(?<!\\)"(?: ?[]}]{0,4}(?:,?\r?$|, ?["{])|,? [\w.]{1,64}=)'  # an export puts the message in quotes
 _END = rb"(?: ?\r?$|" + _END_OF_FIELD + rb")"
-_END_AFTER_SUFFIX = rb'(?: ?\r?$|")'  # the login is already over, so any quote will do
+_END_AFTER_SUFFIX = rb'(?: ?\r?$|"(?!\w))'  # the login is already over, so any closing quote will do
 _END_OF_SSHD = rb"(?: \[preauth\]|" + _END + rb")"
 _FROM_CLIENT = rb" from \S{1,253}(?: port \d|" + _END_AFTER_SUFFIX + rb")"
 # sshd describes a connection as "invalid user NAME HOST port N", after one of these words.

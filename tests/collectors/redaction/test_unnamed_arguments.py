@@ -111,6 +111,7 @@ OTHERS = [
     'msg="Invalid user «Kx7!pA6» from 192.0.2.7" log.level=info',
     'msg="pam_faillock(sshd:auth): User unknown: bob", host=node01, pid=7',
     "pam_sss(sshd:account): Access denied for user JSmith2: 6 (Permission denied)",
+    """FAILED LOGIN (1) on '/dev/tty1' FOR '«ab'"Cd7!xyz»', Authentication failure""",
     "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
