@@ -27,18 +27,21 @@ _IN_RING_ID = (
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
 # As in "addr:" and "IPv6:".  Unlike a group of an address, a label has a letter beyond f, or more than four characters.
 _AFTER_LABEL = (
-    rb"(?:(?<=[G-Zg-z]:)|(?<=[G-Zg-z][^\W_]:)|(?<=[G-Zg-z][^\W_]{2}:)|(?<=[G-Zg-z][^\W_]{3}:)|(?<=[^\W_]{5}:))"
+    rb"(?:(?<=[G-Zg-z]:)|(?<=[G-Zg-z][^\W_]:)|(?<=[G-Zg-z][^\W_]{2}:)|(?<=[G-Zg-z][^\W_]{3}:)|(?<=[^\W_]{5}:)"
+    rb"|(?<=_\w:)|(?<=_\w\w:)|(?<=_\w{3}:)|(?<=_[^\W23Ff]\w{3}:))"  # vip_db01:, unlike vip_2001: and vip_fd00:
 )
+_IN_NAME = rb"(?<=_)(?=[23Ff]\w{3}:)"
+_NOT_TIME = rb"(?!\d\d-[01]\d-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"
 _NOT_ACCOUNT = rb"(?!\d{1,4}:\d{1,4}::/\D)"  # as in /etc/passwd
 IPV6 = lazy_compile(
-    rb"(?:(?<![^\W_])(?<![:.])|%b%b|%b)%b"
+    rb"(?:(?<![\w:.])|%b|%b%b|%b)%b"
     rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?(?:(?![^\W_]|:)|(?=:\d{5}\b)|(?<!:)(?=:\s))|(?<![\w:.])%b::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
-    % (_AFTER_LABEL, _NOT_ACCOUNT, _IN_RING_ID, _NOT_MAPPED, _NOT_MAPPED)
+    % (_IN_NAME, _AFTER_LABEL, _NOT_ACCOUNT, _IN_RING_ID, _NOT_MAPPED, _NOT_MAPPED)
 )
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
 MAC = lazy_compile(
-    rb"(?:(?<![\w:-])|%b(?=..:))%b(?![\w:-])|(?:(?<=MAC=)|(?<=MAC=.{17}:))%b(?=:)" % (_AFTER_LABEL, _MAC, _MAC)
+    rb"(?:(?<![\w:-])|%b%b)%b(?![\w:-])|(?:(?<=MAC=)|(?<=MAC=.{17}:))%b(?=:)" % (_AFTER_LABEL, _NOT_TIME, _MAC, _MAC)
 )
 # Each valid address has such a part, which is much faster to search for.
 PART_OF_IPV4 = lazy_compile(rb"\.(?=\d{1,3}\.\d{1,3}\.\d{1,3}(?!\d))")

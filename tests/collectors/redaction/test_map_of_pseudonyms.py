@@ -42,8 +42,10 @@ def test_the_map_lists_in_order_what_was_replaced_and_nothing_that_stayed():
     assert listed["addresses"] == {"10.1.2.3": replaced}
 
 
-@pytest.mark.parametrize("label", ["IPv6:", "addr:", "mac:", "interface:"])
-@pytest.mark.parametrize("address", ["2001:db8:17::5", "9a:0c:31:5b:1a:02"])
+@pytest.mark.parametrize("label", ["IPv6:", "addr:", "mac:", "interface:", "vip_db:", "vip_db01:"])
+@pytest.mark.parametrize(
+    "address", ["2001:db8:17::5", "2001:db8:17:1:2:3:4:5", "9a:0c:31:5b:1a:02", "9A-0C-31-5B-1A-02"]
+)
 def test_an_address_has_the_same_pseudonym_after_a_label(label, address):
     labelled, bare = Pseudonyms().pseudonymise(f"{label}{address} {address}".encode()).decode().split()
     assert labelled == label + bare
