@@ -30,19 +30,19 @@ _AFTER_LABEL = (
     rb"(?:(?<=[G-Zg-z]:)|(?<=[G-Zg-z][^\W_]:)|(?<=[G-Zg-z][^\W_]{2}:)|(?<=[G-Zg-z][^\W_]{3}:)|(?<=[^\W_]{5}:)"
     rb"|(?<=_\w:)|(?<=_\w\w:)|(?<=_\w{3}:)|(?<=_[^\W23Ff]\w{3}:))"  # vip_db01:, unlike vip_2001: and vip_fd00:
 )
-_IN_NAME = rb"(?<=_)(?=[23Ff]\w{3}:)"
-_NOT_TIME = rb"(?!\d\d-[01]\d-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"
+_IN_NAME = rb"(?<=_)(?=[23Ff]\w{3}:)"  # vip_2001:db8::7; global and local addresses begin with one of these digits
+_NOT_TIME = rb"(?!\d\d-[01]\d-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # snap:27-01-10-03-12-45 is no MAC address
 _NOT_ACCOUNT = rb"(?!\d{1,4}:\d{1,4}::/\D)"  # as in /etc/passwd
-IPV6 = lazy_compile(
-    rb"(?:(?<![\w:.])|%b|%b%b|%b)%b"
-    rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?(?:(?![^\W_]|:)|(?=:\d{5}\b)|(?<!:)(?=:\s))|(?<![\w:.])%b::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
-    % (_IN_NAME, _AFTER_LABEL, _NOT_ACCOUNT, _IN_RING_ID, _NOT_MAPPED, _NOT_MAPPED)
-)
+_BEFORE_IPV6 = rb"(?:(?<![\w:.])|" + _IN_NAME + b"|" + _AFTER_LABEL + _NOT_ACCOUNT + b"|" + _IN_RING_ID + b")"
+_AFTER_IPV6 = rb"(?:(?![^\W_]|:)|(?=:\d{5}\b)|(?<!:)(?=:\s))"  # the end of the word, a port, or a colon and a message
+_GROUPS = rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?"
+_BEGINNING_WITH_COLONS = rb"(?<![\w:.])" + _NOT_MAPPED + rb"::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
+IPV6 = lazy_compile(_BEFORE_IPV6 + _NOT_MAPPED + _GROUPS + _AFTER_IPV6 + b"|" + _BEGINNING_WITH_COLONS)
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
+_BEFORE_MAC = rb"(?:(?<![\w:-])|" + _AFTER_LABEL + _NOT_TIME + b")"
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
-MAC = lazy_compile(
-    rb"(?:(?<![\w:-])|%b%b)%b(?![\w:-])|(?:(?<=MAC=)|(?<=MAC=.{17}:))%b(?=:)" % (_AFTER_LABEL, _NOT_TIME, _MAC, _MAC)
-)
+_MAC_IN_FRAME = rb"(?:(?<=MAC=)|(?<=MAC=.{17}:))" + _MAC + rb"(?=:)"
+MAC = lazy_compile(_BEFORE_MAC + _MAC + rb"(?![\w:-])|" + _MAC_IN_FRAME)
 # Each valid address has such a part, which is much faster to search for.
 PART_OF_IPV4 = lazy_compile(rb"\.(?=\d{1,3}\.\d{1,3}\.\d{1,3}(?!\d))")
 PART_OF_IPV6 = lazy_compile(rb":(?::|(?:[0-9A-Fa-f]{1,4}:){6})")
