@@ -10,6 +10,7 @@ import logging
 import os
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator
+from concurrent.futures import CancelledError
 from contextlib import contextmanager
 from itertools import chain, islice
 from typing import Any
@@ -37,6 +38,8 @@ LOW_OVERHEAD_CONFIG = {
     # By default memory is returned to the system at once, and a fifth of the time goes into getting it again.
     "distributed.nanny.pre-spawn-environ": {"MALLOC_TRIM_THRESHOLD_": 128 << 20, "MALLOC_MMAP_THRESHOLD_": 32 << 20},
 }
+# By default a local worker that is not back 15 seconds after it died is closed for good, even while it restarts.
+RESTART_CONFIG = {"distributed.deploy.lost-worker-timeout": "365 days"}
 
 
 def analyse_all(tasks: Iterable[Task], *, address: str | None, processes: int | None) -> Generator[AnalysedBundle]:
@@ -67,30 +70,29 @@ def _run_in_batches(client: Any, waiting: Iterator[Task], suspects: list[Task]) 
     )
     for number, future in enumerate(under_way, 1):
         batch = batches.pop(future.key)
+        results = _results(future, batch)
+        future.release()
         done += len(batch)
         if number % RECOUNT_INTERVAL == 0:
             threads = _thread_count(client)
         size = batch_size(done, (time.monotonic() - began) * threads)
-        for following in submit(
-            TASKS_PER_THREAD * threads, size
-        ):  # before the results are written, so that no worker waits for that
+        # Before the results are written, so that no worker waits for that.
+        for following in submit(TASKS_PER_THREAD * threads, size):
             under_way.add(following)
-        if _was_worker_killed(future):
+        if results is None:
             suspects += batch
         else:
-            yield from _results(future, batch)
-        future.release()
+            yield from results
 
 
 def _retry_one_by_one(client: Any, suspects: Iterable[Task]) -> Iterator[AnalysedBundle]:
     """Rerun the tasks whose workers died, one at a time, to identify the one that kills its worker."""
     for task in suspects:
-        future = _submit(client, [task])
-        import_optional("distributed").wait(future)
-        if _was_worker_killed(future):
+        results = _results(_submit(client, [task]), [task])
+        if results is None:
             yield failed_bundle(task, "every worker that read it died; it may need more memory than a worker has")
         else:
-            yield from _results(future, [task])
+            yield from results
 
 
 def batch_size(done: int, thread_s: float) -> int:
@@ -110,16 +112,20 @@ def _thread_count(client: Any) -> int:
     return max(1, int(sum(client.ncores().values())))
 
 
-def _was_worker_killed(future: Any) -> bool:
-    return future.status == "error" and type(future.exception()).__name__ == "KilledWorker"
+def _results(future: Any, batch: list[Task]) -> list[AnalysedBundle] | None:
+    """Wait for the results of `batch`; return None if too many workers died with it.
 
-
-def _results(future: Any, batch: list[Task]) -> list[AnalysedBundle]:
-    if future.status == "finished":
+    The status of `future` does not say which it will be: a worker that dies takes its finished results with it.
+    """
+    try:
         results: list[AnalysedBundle] = future.result()
-        return results
-    problem = future.exception()
-    return [failed_bundle(task, f"{type(problem).__name__}: {problem}") for task in batch]
+    except import_optional("distributed").KilledWorker:
+        return None
+    except Exception as problem:
+        if future.status != "error":
+            raise  # from the connection, not from the task
+        return [failed_bundle(task, f"{type(problem).__name__}: {problem}") for task in batch]
+    return results
 
 
 @contextmanager
@@ -131,10 +137,16 @@ def _client(address: str | None, processes: int | None) -> Iterator[Any]:
     if address is not None:
         with _connect(distributed, address) as client:
             _require_workers(client, address)
-            yield client
+            try:
+                yield client
+            except (CancelledError, OSError, distributed.client.ClosedClientError) as problem:
+                raise UserError(
+                    f"the connection to the Dask scheduler at {address} was lost.\n"
+                    "Run the command again to index the remaining bundles."
+                ) from problem
         return
     with (
-        import_optional("dask").config.set(LOW_OVERHEAD_CONFIG),
+        import_optional("dask").config.set(LOW_OVERHEAD_CONFIG | RESTART_CONFIG),
         temporary_folder("ha-report-fleet-") as folder,
         _local_cluster(distributed, processes or os.cpu_count() or 1, str(folder)) as cluster,
         distributed.Client(cluster) as client,

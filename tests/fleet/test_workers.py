@@ -1,5 +1,6 @@
 """Indexing by Dask: on this machine's cores, and on a cluster of processes of which one is killed."""
 
+import json
 import os
 import re
 import signal
@@ -7,6 +8,7 @@ import socket
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from datetime import date
 
 import pytest
@@ -40,23 +42,30 @@ def dask(kind, *arguments, cwd):
     return subprocess.Popen(command, env=ENVIRONMENT, cwd=cwd, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 
+def address_in(scheduler_file):
+    """Wait for a scheduler to write its address; the file is empty at first."""
+    deadline = time.monotonic() + 300
+    while time.monotonic() < deadline:
+        with suppress(FileNotFoundError, json.JSONDecodeError):
+            return json.loads(scheduler_file.read_text())["address"]
+        time.sleep(0.1)
+    pytest.fail("the scheduler did not start")
+
+
 @pytest.fixture
 def scheduler(tmp_path):
-    """The address of a Dask scheduler and its two workers, three processes of their own."""
+    """The address of a Dask scheduler, its process, and those of its two workers."""
     address_file = tmp_path / "scheduler.json"
     processes = [
         dask("scheduler", "--host", "127.0.0.1", "--port", "0", "--scheduler-file", address_file, cwd=tmp_path)
     ]
     try:
-        deadline = time.monotonic() + 300
-        while not address_file.exists() and time.monotonic() < deadline:
-            time.sleep(0.1)
-        address = re.search(r"tcp://[\d.:]+", address_file.read_text())[0]
+        address = address_in(address_file)
         processes += [
             dask("worker", address, "--nthreads", "1", "--no-nanny", "--local-directory", tmp_path, cwd=tmp_path)
             for _ in range(2)
         ]
-        yield address, processes[1:]
+        yield address, *processes
     finally:
         for process in reversed(processes):
             process.kill()
@@ -82,7 +91,7 @@ def answers(folder):
 
 @pytest.mark.sweeps
 def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles, scheduler):
-    address, (victim, _) = scheduler
+    address, _, victim, _ = scheduler
     command = ["-m", "ha_report", "fleet", "index", bundles, "--into", tmp_path / "by-dask", "--scheduler", address]
     running = subprocess.Popen(
         [sys.executable, *map(str, command)], env=ENVIRONMENT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
@@ -105,6 +114,19 @@ def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles
     index(tmp_path / "here", bundles)
     assert files_of(tmp_path / "by-dask") == files_of(tmp_path / "here")
     assert answers(tmp_path / "by-dask") == answers(tmp_path / "here")
+
+
+@pytest.mark.sweeps
+def test_the_loss_of_the_scheduler_is_one_error_and_no_bundle_is_blamed(bundles, scheduler):
+    address, process, *_ = scheduler
+    tasks = [Task(str(bundles / "b00"), f"copy {number}", "stamp") for number in range(100)]
+    results = workers.analyse_all(tasks, address=address, processes=None)
+    received = [next(results)]
+    process.kill()
+    process.wait()
+    with pytest.raises(UserError, match=f"scheduler at {re.escape(address)} was lost"):
+        received.extend(results)
+    assert {bundle.error for bundle in received} == {None}
 
 
 @pytest.mark.sweeps
@@ -182,6 +204,16 @@ def test_a_task_takes_as_many_bundles_as_are_done_in_a_second_and_no_more_than_e
     assert batch_size(done, thread_s) == size
 
 
+def printed_by(script, folder):
+    """Return the sorted lines of a script that starts workers, and must end without an error."""
+    done = subprocess.run(
+        [sys.executable, "-c", script],
+        check=False, capture_output=True, text=True, env=ENVIRONMENT, cwd=folder, timeout=600,
+    )  # fmt: skip
+    assert done.returncode == 0, done.stderr
+    return sorted(done.stdout.splitlines())
+
+
 DEADLY = """
 import dask
 from ha_report.fleet import workers
@@ -190,6 +222,7 @@ from tests.fleet.dying_worker import analyse
 
 workers.analyse = analyse
 dask.config.set({{"distributed.scheduler.allowed-failures": 1}})  # less to wait for
+dask.config.set({{"distributed.deploy.lost-worker-timeout": "0s"}})  # as on a machine too busy to restart one in time
 tasks = [Task("{bundle}", "one", "stamp"), Task("deadly", "deadly", "stamp"), Task("{bundle}", "two", "stamp")]
 for bundle in workers.analyse_all(tasks, address=None, processes=1):
     print(bundle.name, bundle.stamp, bundle.cluster, bundle.error)
@@ -197,12 +230,34 @@ for bundle in workers.analyse_all(tasks, address=None, processes=1):
 
 
 def test_a_bundle_that_kills_worker_after_worker_is_a_row_with_its_error_and_others_are_not(tmp_path, write_bundle):
-    script = DEADLY.format(bundle=write_bundle("one"))
-    done = subprocess.run(
-        [sys.executable, "-c", script], check=False, capture_output=True, text=True, env=ENVIRONMENT, cwd=tmp_path
-    )
-    assert sorted(done.stdout.splitlines()) == [
+    assert printed_by(DEADLY.format(bundle=write_bundle("one")), tmp_path) == [
         "deadly None unknown every worker that read it died; it may need more memory than a worker has",
         "one stamp shop None",
         "two stamp shop None",
     ]
+
+
+LOST_RESULT = """
+import os, signal, time
+import distributed
+from ha_report.fleet import workers
+from ha_report.fleet.bundle_analysis import Task
+
+tasks = [Task("{bundle}", "one", "stamp"), Task("{bundle}", "two", "stamp")]
+results = workers.analyse_all(tasks, address=None, processes=1)
+first = next(results)
+client = distributed.get_client()
+futures = [distributed.Future(key, client) for key in client.futures]
+distributed.wait(futures)
+[pid] = client.run(os.getpid).values()
+os.kill(pid, signal.SIGKILL)
+while all(future.status == "finished" for future in futures):
+    time.sleep(0.01)
+for bundle in (first, *results):
+    print(bundle.name, bundle.stamp, bundle.cluster, bundle.error)
+"""
+
+
+def test_a_result_that_is_lost_with_its_worker_is_computed_again(tmp_path, write_bundle):
+    printed = printed_by(LOST_RESULT.format(bundle=write_bundle("one")), tmp_path)
+    assert printed == ["one stamp shop None", "two stamp shop None"]
