@@ -136,8 +136,8 @@ def _client(address: str | None, processes: int | None) -> Iterator[Any]:
         logging.getLogger(name).setLevel(logging.CRITICAL)  # the index reports workers that died
     if address is not None:
         with _connect(distributed, address) as client:
-            _require_workers(client, address)
             try:
+                _require_workers(client, address)
                 yield client
             except (CancelledError, OSError, distributed.client.ClosedClientError) as problem:
                 raise UserError(
@@ -195,13 +195,13 @@ def _require_workers(client: Any, address: str) -> None:
         client.wait_for_workers(1, timeout=CONNECT_TIMEOUT_S)
     except TimeoutError as problem:
         raise UserError(f"{address} has no worker.\nStart one: dask worker {address}") from problem
-    try:
-        versions = client.run(_version)
-    except ImportError as problem:
-        raise UserError(f"the workers of {address} have no ha-report: {problem}.\nInstall it there.") from problem
-    for worker, version in versions.items():
-        if version != __version__:
-            raise UserError(f"{worker} has ha-report {version}, and this is {__version__}.\nInstall the same on all.")
+    for worker, answer in client.run(_version, on_error="return").items():
+        if isinstance(answer, OSError):
+            continue  # it has just died
+        if isinstance(answer, Exception):
+            raise UserError(f"{worker} cannot load ha-report: {answer}.\nInstall it there.") from answer
+        if answer != __version__:
+            raise UserError(f"{worker} has ha-report {answer}, and this is {__version__}.\nInstall the same on all.")
 
 
 def _version() -> str:

@@ -19,6 +19,7 @@ from ha_report.fleet import workers
 from ha_report.fleet.bundle_analysis import Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.index import opened_for_writing
+from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.run_query import ready_queries
 from ha_report.fleet.workers import batch_size
 from tests.fleet.indexing import files_of, index, sql
@@ -127,6 +128,17 @@ def test_the_loss_of_the_scheduler_is_one_error_and_no_bundle_is_blamed(bundles,
     with pytest.raises(UserError, match=f"scheduler at {re.escape(address)} was lost"):
         received.extend(results)
     assert {bundle.error for bundle in received} == {None}
+
+
+@pytest.mark.sweeps
+def test_a_worker_that_dies_while_it_is_asked_for_its_version_does_not_end_the_run(bundles, scheduler, monkeypatch):
+    address, _, victim, _ = scheduler
+    pid, version = victim.pid, workers.__version__
+    with import_optional("distributed").Client(address) as client:
+        client.wait_for_workers(2)
+    monkeypatch.setattr(workers, "_version", lambda: os.kill(pid, signal.SIGKILL) if os.getpid() == pid else version)
+    [bundle] = workers.analyse_all([Task(str(bundles / "b00"), "one", "stamp")], address=address, processes=None)
+    assert (victim.wait(), bundle.cluster) == (-signal.SIGKILL, "shop")
 
 
 @pytest.mark.sweeps
@@ -247,11 +259,14 @@ tasks = [Task("{bundle}", "one", "stamp"), Task("{bundle}", "two", "stamp")]
 results = workers.analyse_all(tasks, address=None, processes=1)
 first = next(results)
 client = distributed.get_client()
-futures = [distributed.Future(key, client) for key in client.futures]
-distributed.wait(futures)
+while len(client.futures) > 1:  # the first is being released
+    time.sleep(0.01)
+[second] = client.futures
+future = distributed.Future(second, client)
+distributed.wait(future)
 [pid] = client.run(os.getpid).values()
 os.kill(pid, signal.SIGKILL)
-while all(future.status == "finished" for future in futures):
+while future.status == "finished":
     time.sleep(0.01)
 for bundle in (first, *results):
     print(bundle.name, bundle.stamp, bundle.cluster, bundle.error)
