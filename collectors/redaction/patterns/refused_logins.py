@@ -22,16 +22,22 @@ _WORD_WITH_DIGIT = rb"(?![gu]id=)(?P<a>(?=[^\s\d]{0,200}\d)\S{1,200}?)"
 
 _END_OF_FIELD = rb'(?<!\\)"(?: ?[]}]{0,4}(?:,?\r?$|, ?["{])|,? [\w.]{1,64}=)'  # an export puts the message in quotes
 _END = rb"(?: ?\r?$|" + _END_OF_FIELD + rb")"
-_END_AFTER_SUFFIX = rb'(?: ?\r?$|"(?!\w))'  # the login is already over, so any closing quote will do
 _END_OF_SSHD = rb"(?: \[preauth\]|" + _END + rb")"
-_FROM_CLIENT = rb" from \S{1,253}(?: port \d|" + _END_AFTER_SUFFIX + rb")"
+_FROM_CLIENT = rb' from \S{1,253}(?: port \d| ?\r?$|")'  # the login is already over, so any quote will do
 # sshd describes a connection as "invalid user NAME HOST port N", after one of these words.
 _IN_CONNECTION = rb"(?:(?<=by i)|(?<=from i)|(?<=with i)|(?<=Disconnecting i))"
 _PAM_FIELDS = rb"(?<!success); logname=\S{0,200} uid=\d{1,10} euid=\d{1,10} tty=\S{0,200} ruser=\S{0,200} rhost=\S{0,253} {1,2}user="
 _TERMINAL = rb"(?:\S{1,253} ){1,5}?FOR "  # with the number of the attempt
-_QUOTED_LOGIN = rb"'" + _TYPED + rb"'(?:, |" + _END_AFTER_SUFFIX + rb")"
 # A password can have a comma, so PAM's reason is known by its first word, or by being last.
 _BARE_LOGIN = rb"(?!'[^\n]{1,200}', )" + _TYPED + rb', (?:Authentication |User |Permission |Have |(?![^\n"]{0,200}, ))'
+
+
+def _closed_by(suffix: bytes) -> bytes:
+    """Return a regex for the `suffix` that ends a message.  A quote may follow, unless the word goes on to another one."""
+    return suffix + rb"(?:" + _END + rb'|"(?![^\s,;]{0,64}' + suffix + rb"))"
+
+
+_QUOTED_LOGIN = rb"'" + _TYPED + rb"(?:', |" + _closed_by(rb"'") + rb")"
 
 
 def _password_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
@@ -66,9 +72,9 @@ REFUSAL_PATTERNS = (
     _refusal(b"retrieving information about ", rb"retrieving information about user " + _TYPED + _END, "error retrieving information about user «Kx7!pQ2»"),
     _refusal(b' met by user "', rb' met by user "' + _TYPED + rb'"' + _END, 'requirement "user ingroup wheel" not met by user "«Kx7!pQ2»"'),
     _refusal(b"): User unknown: ", rb"\): User unknown: " + _TYPED + _END, "pam_faillock(sshd:auth): User unknown: «Kx7!pQ2»"),
-    _refusal(b"): bad username [", rb"\): bad username \[" + _TYPED + rb"\]" + _END_AFTER_SUFFIX, "pam_unix(sshd:auth): bad username [«+Kx7!pQ2»]"),
+    _refusal(b"): bad username [", rb"\): bad username \[" + _TYPED + _closed_by(rb"\]"), "pam_unix(sshd:auth): bad username [«+Kx7!pQ2»]"),
     _refusal(b"; user (", rb"; user \(" + _TYPED + rb"\) unknown", "pam_unix(sshd:auth): check pass; user («Kx7!pQ2») unknown"),
-    _refusal(b"(from getpwnam(", rb"\(from getpwnam\(" + _TYPED + rb"\)\)" + _END_AFTER_SUFFIX, "could not identify user (from getpwnam(«Kx7!pQ2»))"),
+    _refusal(b"(from getpwnam(", rb"\(from getpwnam\(" + _TYPED + _closed_by(rb"\)\)"), "could not identify user (from getpwnam(«Kx7!pQ2»))"),
     _refusal(b"): received for user ", rb"\): received for user " + _TYPED + rb": \d{1,2} \(", "pam_sss(sshd:auth): received for user «Kx7!pQ2»: 10 (User not known)"),
     _refusal(b"): Access denied for user ", rb"\): Access denied for user " + _TYPED + rb": 10 \(", "pam_sss(sshd:account): Access denied for user «Kx7!pQ2»: 10 (User not known)"),
     _refusal(b"): user `", rb"\): user `" + _TYPED + rb"' not found", "pam_userdb(vsftpd:auth): user `«Kx7!pQ2»' not found in the database"),

@@ -112,6 +112,11 @@ OTHERS = [
     'msg="pam_faillock(sshd:auth): User unknown: bob", host=node01, pid=7',
     "pam_sss(sshd:account): Access denied for user JSmith2: 6 (Permission denied)",
     """FAILED LOGIN (1) on '/dev/tty1' FOR '«ab'"Cd7!xyz»', Authentication failure""",
+    """FAILED LOGIN (1) on '/dev/tty1' FOR '«Ab1'"#Cd7xyz»', Authentication failure""",
+    'pam_unix(sshd:auth): bad username [«+ab]"!Cd7x»]',
+    '[{"message":"pam_unix(sshd:auth): bad username [«+Kx7!pA7»]"}]',
+    'node01,"pam_unix(sshd:auth): bad username [«+Kx7!pA8»]",sshd[41]',
+    'msg="Invalid user «Kx7!pA9» from 192.0.2.7"host=node01 pid=7',
     "could not get information about user postgres: error=2 (No such file)",
     "_CMDLINE=enq.sapHA1_ASCS00 pf=/sapmnt/HA1/profile/HA1_ASCS00_sapas «ms.sapHA1_Tr0ub4dor»",
 ]
