@@ -1,6 +1,6 @@
 """Replaces addresses in their other spellings, each with the same spelling of the address's pseudonym.
 
-    vip_192_0_2_7    3221225991    0xc0000207    enx525400a1b2c3    5254.00a1.b2c3
+    vip_192_0_2_7    3221225991    0xc0000207    enx525400a1b2c3    5254.00a1.b2c3    nic_52-54-00-a1-b2-c3
     7.2.0.192.in-addr.arpa    1.0.0.(...).2.ip6.arpa
 
 corosync derives a node's ID from its IPv4 address, and can clear the highest bit: see `nodeid` in corosync.conf(5).
@@ -19,6 +19,8 @@ _SHAPE = bytes.maketrans(b"123456789abcdefABCDEF_", b"0" * 21 + b"-")
 _LONG_NUMBER, _CISCO = lazy_compile(rb"000000000*"), lazy_compile(rb"\.0000\.0000")
 _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
+_PART_OF_JOINED_MAC = lazy_compile(rb"-00-00-00-00-00")
+_JOINED_MAC = lazy_compile(rb"(?i)(?<![^\W_])[0-9a-f]{2}([_-])[0-9a-f]{2}(?:\1[0-9a-f]{2}){4}(?![^\W_])")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
 _REVERSED_IPV4 = lazy_compile(
     rb"(?:(?<!\d)(?<![^A-Za-z]\d/)|(?<=#01\d)|(?<=%20))"  # not the prefix length of RFC 2317's 32/27.2.0.192.in-addr.arpa
@@ -82,6 +84,7 @@ class AddressSpellings:
         text = replaced(
             text, matches_near(_CISCO_MAC, text, _CISCO.finditer(shape), 4), self._cisco
         )  # as long as before
+        text = replaced(text, matches_near(_JOINED_MAC, text, _PART_OF_JOINED_MAC.finditer(shape), 2), self._joined_mac)
         with_numbers = self._with_numbers(text, shape)
         if with_numbers != text:
             text, shape = with_numbers, with_numbers.translate(_SHAPE)
@@ -124,6 +127,11 @@ class AddressSpellings:
         if digits.isdigit() and digits not in self._addresses:
             return match[0]
         return b".".join(re.findall(rb"....", self._mac(digits)))
+
+    def _joined_mac(self, match: re.Match[bytes]) -> bytes:
+        """Return six bytes in a name, as long as before; they could also be a date and a time."""
+        digits = match[0].replace(match[1], b"").lower()
+        return match[1].join(re.findall(rb"..", self._mac(digits))) if digits in self._addresses else match[0]
 
     def _joined(self, match: re.Match[bytes]) -> bytes:
         """Return numbers with hyphens or underscores between them, of which any four in a row may be an address."""

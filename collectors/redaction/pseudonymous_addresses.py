@@ -25,21 +25,29 @@ _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
+_USUAL_PREFIX = rb"(?i:[23][\da-f]{3}|f[cd][\da-f]{2}|fe[89a-f][\da-f]):"  # of global and local IPv6 addresses
 # As in "addr:" and "IPv6:".  Unlike a group of an address, a label has a letter beyond f, or more than four characters.
 _AFTER_LABEL = (
     rb"(?:(?<=[G-Zg-z]:)|(?<=[G-Zg-z][^\W_]:)|(?<=[G-Zg-z][^\W_]{2}:)|(?<=[G-Zg-z][^\W_]{3}:)|(?<=[^\W_]{5}:)"
-    rb"|(?<=_\w:)|(?<=_\w\w:)|(?<=_\w{3}:)|(?<=_[^\W23Ff]\w{3}:))"  # vip_db01:, unlike vip_2001: and vip_fd00:
+    rb"|(?<=_\w:)|(?<=_\w\w:)|(?<=_\w{3}:)|(?<=_\w{4}:))"
 )
-_IN_NAME = rb"(?<=_)(?=[23Ff]\w{3}:)"  # vip_2001:db8::7; global and local addresses begin with one of these digits
-_NOT_TIME = rb"(?!\d\d-[01]\d-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # snap:27-01-10-03-12-45 is no MAC address
+# vip_2001:db8::7 and vip_64:ff9b::7, but in vip_db01:2001:db8::7 the address begins after the first colon.
+_IN_NAME = rb"(?<=_)(?:(?=" + _USUAL_PREFIX + rb")|(?!\w{1,4}:" + _USUAL_PREFIX + rb"))"
 _NOT_ACCOUNT = rb"(?!\d{1,4}:\d{1,4}::/\D)"  # as in /etc/passwd
+_NOT_SCOPED_NAME = rb"(?![A-Fa-f]{1,4}::[A-Fa-f]{1,4}_)"  # DB::add_node
 _BEFORE_IPV6 = rb"(?:(?<![\w:.])|" + _IN_NAME + b"|" + _AFTER_LABEL + _NOT_ACCOUNT + b"|" + _IN_RING_ID + b")"
 _AFTER_IPV6 = rb"(?:(?![^\W_]|:)|(?=:\d{5}\b)|(?<!:)(?=:\s))"  # the end of the word, a port, or a colon and a message
 _GROUPS = rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?"
 _BEGINNING_WITH_COLONS = rb"(?<![\w:.])" + _NOT_MAPPED + rb"::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
-IPV6 = lazy_compile(_BEFORE_IPV6 + _NOT_MAPPED + _GROUPS + _AFTER_IPV6 + b"|" + _BEGINNING_WITH_COLONS)
+IPV6 = lazy_compile(
+    _BEFORE_IPV6 + _NOT_MAPPED + _NOT_SCOPED_NAME + _GROUPS + _AFTER_IPV6 + b"|" + _BEGINNING_WITH_COLONS
+)
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
-_BEFORE_MAC = rb"(?:(?<![\w:-])|" + _AFTER_LABEL + _NOT_TIME + b")"
+_AFTER_SHORT_LABEL = rb"(?<=(?<![\w:])\w{3}:)|(?<=(?<![\w:])\w{4}:)"  # db01: is too long to be a byte of the address
+_NOT_TIME = rb"(?![1-9]\d-(?:0[1-9]|1[0-2])-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # as in snap:27-01-10-03-12-45
+_BEFORE_MAC = (
+    rb"(?:(?<![\w:-])|(?<=[_-])(?=..:)|(?:" + _AFTER_LABEL + b"|" + _AFTER_SHORT_LABEL + b")" + _NOT_TIME + b")"
+)
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
 _MAC_IN_FRAME = rb"(?:(?<=MAC=)|(?<=MAC=.{17}:))" + _MAC + rb"(?=:)"
 MAC = lazy_compile(_BEFORE_MAC + _MAC + rb"(?![\w:-])|" + _MAC_IN_FRAME)
@@ -150,15 +158,15 @@ class Addresses:
     def _pseudonym(self, original: bytes) -> bytes:
         if packed := packed_ipv4(original):
             return original if KEPT_IPV4.match(original) else self._ipv4(int.from_bytes(packed, "big"))
-        try:
-            address = ipaddress.IPv6Address(original.decode())
-        except ValueError:
-            return original
-        if address.is_link_local:
-            return self._ipv6(int(address), kept_bits=64)
-        if address.is_loopback or address.is_multicast or address.is_unspecified:
-            return original
-        return self._ipv6(int(address), kept_bits=16)
+        for label, groups, port in _readings_of(original):
+            try:
+                address = ipaddress.IPv6Address(groups.decode())
+            except ValueError:
+                continue
+            if address.is_loopback or address.is_multicast or address.is_unspecified:
+                break
+            return label + self._ipv6(int(address), kept_bits=64 if address.is_link_local else 16) + port
+        return original
 
     def _ipv4(self, address: int) -> bytes:
         number = self._permuted(address)
@@ -222,6 +230,21 @@ class Addresses:
         pseudonym = separator.join(digits[position : position + 2] for position in range(0, 12, 2))
         self.known[match[0]] = pseudonym
         return pseudonym
+
+
+def _readings_of(groups: bytes) -> Iterator[tuple[bytes, bytes, bytes]]:
+    """Yield the ways to split `groups` into a label, an IPv6 address and a port, the likeliest first.
+
+    A short label or port looks like one more group, as in db01:2001:db8:1:2:3:4:5:6:5405.
+    """
+    yield b"", groups, b""
+    first, colon, others = groups.partition(b":")
+    for label, rest in ((b"", groups), (first + colon, others)):
+        if re.match(_USUAL_PREFIX, rest):
+            address, _, port = rest.rpartition(b":")
+            yield label, rest, b""
+            if port.isdigit():
+                yield label, address, b":" + port
 
 
 def _macs_in(text: bytes) -> Iterator[re.Match[bytes]]:

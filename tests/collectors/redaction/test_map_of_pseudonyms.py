@@ -60,6 +60,40 @@ def test_an_ipv6_address_is_replaced_whole_in_a_name_and_before_a_message(form, 
     assert addresses.pseudonymise(form.format(address).encode()).decode() == form.format(pseudonym)
 
 
+@pytest.mark.parametrize(
+    ("form", "address"),
+    [
+        ("{}:5405", "2001:db8:17:1:2:3:4:5"),
+        ("{}:5405", "2001:db8:17:1:2:3::5"),
+        ("db01:{}", "2001:db8:17:1:2:3:4:5"),
+        ("db01:{}:80", "fd00:db8:17:1:2:3:4:5"),
+        ("vip_fe01:{}", "2001:db8:17:1:2:3:4:5"),
+        ("vip_{}", "64:ff9b::c633:6407"),
+        ("vip_{}", "abcd:12:34:56:1:2:3:4"),
+        ("vip_{}", "2001:db8:12:34:56:78:9a:bc"),
+        ("vip_{}", "9a:0c:31:5b:1a:02"),
+        ("vip-db01:{}", "9a:0c:31:5b:1a:02"),
+        ("mac:{}", "00-15-17-12-34-56"),
+        ("mac:{}", "08-00-27-12-34-56"),
+    ],
+)
+def test_an_address_is_replaced_beside_what_looks_like_a_part_of_it(form, address):
+    addresses = Addresses(b"key")
+    pseudonym = addresses.pseudonymise(address.encode()).decode()
+    assert pseudonym != address
+    assert addresses.pseudonymise(form.format(address).encode()).decode() == form.format(pseudonym)
+
+
+@pytest.mark.parametrize("form", ["nic_{}", "nic_{}_start_0", "nic-{}-monitor-10s"])
+@pytest.mark.parametrize("separator", "-_")
+def test_a_known_mac_address_is_replaced_in_a_name(form, separator):
+    addresses, address = Addresses(b"key"), "9a:0c:31:5b:1a:02"
+    addresses.learn(f"link/ether {address}".encode())
+    pseudonym = addresses.pseudonymise(address.encode()).decode()
+    name, expected = (form.format(each.replace(":", separator)) for each in (address, pseudonym))
+    assert addresses.pseudonymise(name.encode()).decode() == expected != name
+
+
 def test_an_ipv6_prefix_before_a_blank_is_replaced():
     assert b"db8:17" not in Addresses(b"key").pseudonymise(b"route 2001:db8:17:: is gone")
 
@@ -70,6 +104,9 @@ def test_an_ipv6_prefix_before_a_blank_is_replaced():
         b"MD5:9a:0c:31:5b:1a:02:77:e1:9a:0c:31:5b:1a:02:77:e1",
         b"postgres:x:26:26::/var/lib/pgsql:/bin/bash",
         b"snap:27-01-10-03-12-45",
+        b"snap_01-31-27-03-12-45",
+        b"DB::add_node failed",
+        b"0002:c903:0001:0a4e:0002:c903:0001:0a4e:0002",
     ],
 )
 def test_what_only_resembles_an_address_after_a_label_stays(text):
