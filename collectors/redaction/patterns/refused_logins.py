@@ -34,7 +34,7 @@ _BARE_LOGIN = rb"(?!'[^\n]{1,200}', )" + _TYPED + rb', (?:Authentication |User |
 
 def _closed_by(suffix: bytes) -> bytes:
     """Return a regex for the `suffix` that ends a message.  A quote may follow, unless the word goes on to another one."""
-    return suffix + rb"(?:" + _END + rb'|"(?![^\s,;]{0,64}' + suffix + rb"))"
+    return suffix + rb"(?:" + _END + rb'|"(?![^\s,;"\[\]}]{1,64}' + suffix + rb"))"
 
 
 _QUOTED_LOGIN = rb"'" + _TYPED + rb"(?:', |" + _closed_by(rb"'") + rb")"
