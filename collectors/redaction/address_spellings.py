@@ -20,7 +20,7 @@ _LONG_NUMBER, _CISCO = lazy_compile(rb"000000000*"), lazy_compile(rb"\.0000\.000
 _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
 _PART_OF_JOINED_MAC = lazy_compile(rb"-00-00-00-00-00")
-_JOINED_MAC = lazy_compile(rb"(?i)(?<![^\W_])[0-9a-f]{2}([_-])[0-9a-f]{2}(?:\1[0-9a-f]{2}){4}(?![^\W_])")
+_JOINED_MAC = lazy_compile(rb"(?i)(?<![^\W_])[0-9a-f]{2}([_-])[0-9a-f]{2}(?:\1[0-9a-f]{2}){4,6}(?![^\W_])")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
 _REVERSED_IPV4 = lazy_compile(
     rb"(?:(?<!\d)(?<![^A-Za-z]\d/)|(?<=#01\d)|(?<=%20))"  # not the prefix length of RFC 2317's 32/27.2.0.192.in-addr.arpa
@@ -29,7 +29,7 @@ _REVERSED_IPV4 = lazy_compile(
 _REVERSED_IPV6 = lazy_compile(rb"(?i)(?<![\w.])(?:[0-9a-f]\.){4,32}(?=ip6\.arpa)")
 _VALID_IPV4 = lazy_compile(rb"\.".join([rb"(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)"] * 4))
 _HIGH_BIT, _ALL_NUMBERS = 1 << 31, 1 << 32
-_IPV4_PARTS, _IPV4_DIGITS, _MAC_DIGITS, _IPV6_DIGITS = 4, 8, 12, 32
+_IPV4_PARTS, _MAC_PARTS, _IPV4_DIGITS, _MAC_DIGITS, _IPV6_DIGITS = 4, 6, 8, 12, 32
 _NUMBER_OF_HOME = lazy_compile(rb"32322(?:(?<![0-9a-fA-F]32322)|(?<=#0[0-3][0-7]32322))\d{5}(?![0-9a-fA-F])")
 _HOME_NETWORK = 0xC0A8  # 192.168; few other numbers begin so
 
@@ -129,9 +129,14 @@ class AddressSpellings:
         return b".".join(re.findall(rb"....", self._mac(digits)))
 
     def _joined_mac(self, match: re.Match[bytes]) -> bytes:
-        """Return six bytes in a name, as long as before; they could also be a date and a time."""
-        digits = match[0].replace(match[1], b"").lower()
-        return match[1].join(re.findall(rb"..", self._mac(digits))) if digits in self._addresses else match[0]
+        """Return bytes in a name, of which any six in a row may be a known address; the length stays."""
+        parts = match[0].split(match[1])
+        for first in range(len(parts) - _MAC_PARTS + 1):
+            digits = b"".join(parts[first : first + _MAC_PARTS]).lower()
+            if digits in self._addresses:
+                parts[first : first + _MAC_PARTS] = re.findall(rb"..", self._mac(digits))
+                break
+        return match[1].join(parts)
 
     def _joined(self, match: re.Match[bytes]) -> bytes:
         """Return numbers with hyphens or underscores between them, of which any four in a row may be an address."""

@@ -32,9 +32,9 @@ _AFTER_LABEL = (
     rb"|(?<=_\w:)|(?<=_\w\w:)|(?<=_\w{3}:)|(?<=_\w{4}:))"
 )
 # vip_2001:db8::7 and vip_64:ff9b::7, but in vip_db01:2001:db8::7 the address begins after the first colon.
-_IN_NAME = rb"(?<=_)(?:(?=" + _USUAL_PREFIX + rb")|(?!\w{1,4}:" + _USUAL_PREFIX + rb"))"
+_IN_NAME = rb"(?<=_)(?:(?=" + _USUAL_PREFIX + rb")|(?=\w{1,4}:(?!:|" + _USUAL_PREFIX + rb")))"
 _NOT_ACCOUNT = rb"(?!\d{1,4}:\d{1,4}::/\D)"  # as in /etc/passwd
-_NOT_SCOPED_NAME = rb"(?![A-Fa-f]{1,4}::[A-Fa-f]{1,4}_)"  # DB::add_node
+_NOT_SCOPED_NAME = rb"(?!(?!" + _USUAL_PREFIX + rb")[A-Fa-f]{1,4}::[A-Fa-f]{1,4}_)"  # DB::add_node
 _BEFORE_IPV6 = rb"(?:(?<![\w:.])|" + _IN_NAME + b"|" + _AFTER_LABEL + _NOT_ACCOUNT + b"|" + _IN_RING_ID + b")"
 _AFTER_IPV6 = rb"(?:(?![^\W_]|:)|(?=:\d{5}\b)|(?<!:)(?=:\s))"  # the end of the word, a port, or a colon and a message
 _GROUPS = rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?"
@@ -44,9 +44,9 @@ IPV6 = lazy_compile(
 )
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
 _AFTER_SHORT_LABEL = rb"(?<=(?<![\w:])\w{3}:)|(?<=(?<![\w:])\w{4}:)"  # db01: is too long to be a byte of the address
-_NOT_TIME = rb"(?![1-9]\d-(?:0[1-9]|1[0-2])-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # as in snap:27-01-10-03-12-45
+_NOT_TIME = rb"(?!(?!00)\d\d-(?:0[1-9]|1[0-2])-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # as in snap:27-01-10-03-12-45
 _BEFORE_MAC = (
-    rb"(?:(?<![\w:-])|(?<=[_-])(?=..:)|(?:" + _AFTER_LABEL + b"|" + _AFTER_SHORT_LABEL + b")" + _NOT_TIME + b")"
+    rb"(?:(?<![\w:-])|(?<=[_-])(?=(?:..:){5})|(?:" + _AFTER_LABEL + b"|" + _AFTER_SHORT_LABEL + b")" + _NOT_TIME + b")"
 )
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
 _MAC_IN_FRAME = rb"(?:(?<=MAC=)|(?<=MAC=.{17}:))" + _MAC + rb"(?=:)"

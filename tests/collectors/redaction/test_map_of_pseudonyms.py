@@ -68,6 +68,7 @@ def test_an_ipv6_address_is_replaced_whole_in_a_name_and_before_a_message(form, 
         ("db01:{}", "2001:db8:17:1:2:3:4:5"),
         ("db01:{}:80", "fd00:db8:17:1:2:3:4:5"),
         ("vip_fe01:{}", "2001:db8:17:1:2:3:4:5"),
+        ("vip_{}_start_0", "fdab::a"),
         ("vip_{}", "64:ff9b::c633:6407"),
         ("vip_{}", "abcd:12:34:56:1:2:3:4"),
         ("vip_{}", "2001:db8:12:34:56:78:9a:bc"),
@@ -84,13 +85,13 @@ def test_an_address_is_replaced_beside_what_looks_like_a_part_of_it(form, addres
     assert addresses.pseudonymise(form.format(address).encode()).decode() == form.format(pseudonym)
 
 
-@pytest.mark.parametrize("form", ["nic_{}", "nic_{}_start_0", "nic-{}-monitor-10s"])
+@pytest.mark.parametrize("form", ["nic_{}", "nic_{}_start_0", "nic-{}-monitor-10s", "pxelinux.cfg/01{1}{0}"])
 @pytest.mark.parametrize("separator", "-_")
 def test_a_known_mac_address_is_replaced_in_a_name(form, separator):
     addresses, address = Addresses(b"key"), "9a:0c:31:5b:1a:02"
     addresses.learn(f"link/ether {address}".encode())
     pseudonym = addresses.pseudonymise(address.encode()).decode()
-    name, expected = (form.format(each.replace(":", separator)) for each in (address, pseudonym))
+    name, expected = (form.format(each.replace(":", separator), separator) for each in (address, pseudonym))
     assert addresses.pseudonymise(name.encode()).decode() == expected != name
 
 
@@ -105,7 +106,11 @@ def test_an_ipv6_prefix_before_a_blank_is_replaced():
         b"postgres:x:26:26::/var/lib/pgsql:/bin/bash",
         b"snap:27-01-10-03-12-45",
         b"snap_01-31-27-03-12-45",
+        b"snap:09-01-27-03-12-45",
+        b"Sun-03:00:00-04:00:00",
+        b"2027-01-10_03:12:45-03:15:00",
         b"DB::add_node failed",
+        b"my_db::add(x)",
         b"0002:c903:0001:0a4e:0002:c903:0001:0a4e:0002",
     ],
 )
