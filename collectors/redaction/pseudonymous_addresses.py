@@ -45,9 +45,8 @@ IPV6 = lazy_compile(
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
 _AFTER_SHORT_LABEL = rb"(?<=(?<![\w:])\w{3}:)|(?<=(?<![\w:])\w{4}:)"  # db01: is too long to be a byte of the address
 _NOT_TIME = rb"(?!(?!00)\d\d-(?:0[1-9]|1[0-2])-[0-3]\d-[0-2]\d-[0-5]\d-[0-5]\d)"  # as in snap:27-01-10-03-12-45
-_BEFORE_MAC = (
-    rb"(?:(?<![\w:-])|(?<=[_-])(?=(?:..:){5})|(?:" + _AFTER_LABEL + b"|" + _AFTER_SHORT_LABEL + b")" + _NOT_TIME + b")"
-)
+_MAC_IN_NAME = rb"(?:(?<=[_-])|" + _AFTER_SHORT_LABEL + rb")(?=(?:..:){5})"  # not Sun-03:00:00-04:00:00
+_BEFORE_MAC = rb"(?:(?<![\w:-])|" + _MAC_IN_NAME + b"|" + _AFTER_LABEL + _NOT_TIME + b")"
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
 _MAC_IN_FRAME = rb"(?:(?<=MAC=)|(?<=MAC=.{17}:))" + _MAC + rb"(?=:)"
 MAC = lazy_compile(_BEFORE_MAC + _MAC + rb"(?![\w:-])|" + _MAC_IN_FRAME)

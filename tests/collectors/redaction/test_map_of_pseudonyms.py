@@ -109,6 +109,7 @@ def test_an_ipv6_prefix_before_a_blank_is_replaced():
         b"snap:09-01-27-03-12-45",
         b"Sun-03:00:00-04:00:00",
         b"2027-01-10_03:12:45-03:15:00",
+        b"10/Jan/2027:03:12:45-04:00:00",
         b"DB::add_node failed",
         b"my_db::add(x)",
         b"0002:c903:0001:0a4e:0002:c903:0001:0a4e:0002",
