@@ -100,6 +100,13 @@ def test_the_node_that_needs_no_repair_restores_the_service_and_the_other_is_the
     assert "may interrupt vip" in story.text.partition("To get the spare back")[2]
 
 
+def test_a_change_of_parameters_after_the_service_is_restored_may_interrupt_it():
+    repair = unwrapped(card("25").text.partition("To get the spare back")[2])
+    before_cleanup = repair.partition("Clear the failures")[0]
+    assert "cidr_netmask" in before_cleanup
+    assert "may interrupt vip" in before_cleanup
+
+
 def test_a_lost_node_that_the_service_had_survived_is_an_obstacle_but_not_the_headline():
     headline, _, on_nodes = card("03").text.partition("Why no node runs vip")
     assert "crashed" not in headline

@@ -62,8 +62,7 @@ def restart_interruption(data: ClusterData, resource: str) -> Interruption | Non
         warning = _unfencing_warning(data, name)
         return Interruption(warning) if warning else None
     graph = _restart_graph(data)
-    is_stopped = name in graph.stopped if graph else present_state(data).is_stopped(name)
-    if is_stopped:
+    if graph is not None and name in graph.stopped:
         return None
     if graph is None and _has_only_failed_to_start(data, name):
         warning = Phrase("This interrupts {resource} only if it runs elsewhere.", resource=name)

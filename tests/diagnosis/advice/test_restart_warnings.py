@@ -112,27 +112,6 @@ def test_a_service_that_only_failed_to_start_is_not_said_to_be_interrupted(tmp_p
 
 
 @pytest.mark.parametrize(
-    ("nodes", "state", "is_warned"),
-    [
-        ("Online: [ node01 node02 ]", "Stopped", False),
-        ("Online: [ node01 node02 ]", "Started node02", True),
-        ("Online: [ node01 node02 ]", "FAILED node02", True),
-        ("Node node02: UNCLEAN (offline)\nOnline: [ node01 ]", "Started node02 (UNCLEAN)", True),
-    ],
-)
-def test_a_service_that_the_status_shows_as_stopped_is_not_interrupted(tmp_path, nodes, state, is_warned):
-    status = [
-        "Current DC: node01 (version 2.1.5) - partition with quorum",
-        "2 nodes configured",
-        nodes,
-        "Full list of resources:",
-        f" shop (ocf::heartbeat:Dummy): {state}",
-    ]
-    with logs(tmp_path, {"crm_mon.txt": status}) as data:
-        assert (restart_interruption(data, "shop") is not None) is is_warned
-
-
-@pytest.mark.parametrize(
     ("agent", "settings", "unfences"),
     [
         ("fence_apc", {}, False),
