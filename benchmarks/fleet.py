@@ -177,7 +177,7 @@ def dask(scratch, workers):
     }
     processes = [subprocess.Popen(command, **quiet)]
     try:
-        while not address_file.exists():
+        while not (address_file.exists() and address_file.stat().st_size):  # it is empty at first
             time.sleep(0.1)
         address = re.search(r"tcp://[\d.:]+", address_file.read_text())[0]
         own = [sys.executable, "-m", "distributed.cli.dask_worker", address, "--nthreads", "1", "--no-nanny",
