@@ -33,7 +33,10 @@ _BARE_LOGIN = rb"(?!'[^\n]{1,200}', )" + _TYPED + rb', (?:Authentication |User |
 
 
 def _closed_by(suffix: bytes) -> bytes:
-    """Return a regex for the `suffix` that ends a message.  A quote may follow, unless the word goes on to another one."""
+    """Return a regex for the `suffix` after a login, at the end of the line or of a quoted field.
+
+    A password can itself contain the suffix and a quote, as in [ab]"Cd7].  The later suffix then ends the login.
+    """
     return suffix + rb"(?:" + _END + rb'|"(?![^\s,;"\[\]}]{1,64}' + suffix + rb"))"
 
 
